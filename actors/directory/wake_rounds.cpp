@@ -2,7 +2,8 @@
 
 namespace hearth::directory {
 
-/// Starts waking all homes after one tick, so edges learn a new domain before a CA validates it.
+/// Starts telling all homes to refetch the domain. It waits one tick, so that the edge proxies know
+/// a new domain before a home asks a CA to validate it.
 void WakeRounds::begin() {
   rounds_left_ = 2;
   ticks_to_wait_ = 1;
@@ -18,12 +19,12 @@ void WakeRounds::tick(const PresenceTable& presence, ServiceAgreement::Place pla
     --ticks_to_wait_;
     return;
   }
-  // With this few homes every directory wakes them all, so that none depends on one directory.
+  // With this few homes every directory notifies them all, so that none depends on one directory.
   const auto directories = presence.home_count() <= homes_per_tick ? 1 : place.of;
   const auto count = homes_per_tick * directories;
   const auto homes = presence.homes_after(last_woken_, count);
   for (const auto& home : homes) {
-    // An id's last two bytes pick the directory that wakes it. Unlike the first, they are unsorted.
+    // Shard homes among directories by their ids' last two bytes, as batches sort by the first.
     const auto lot = std::size_t{home.bytes.rbegin()[1]} * 256 + home.bytes.back();
     const bool is_ours = (lot + place.number + rounds_left_) % directories == 0;
     if (const auto via = presence.super_peers_of(home); is_ours && !via.empty()) {

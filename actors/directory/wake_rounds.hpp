@@ -9,18 +9,18 @@
 
 namespace hearth::directory {
 
-/// WakeRounds wakes every attached home, so that each fetches a changed domain or CA policy. The
-/// directories divide the homes among them, and each wakes about `homes_per_tick` a second. A
-/// second round follows, from another directory and through the home's other super-peer, because a
-/// wake can get lost and a home may have been between super-peers.
+/// WakeRounds notifies ("wakes") the online homes, so that each fetches a changed domain or CA
+/// policy. The directories divide the homes among them, and each wakes about `homes_per_tick` a
+/// second. A second round follows, if possible from another directory and through another
+/// super-peer, because a notice can get lost and a home may have been between super-peers.
 class WakeRounds {
  public:
   static constexpr std::size_t pause_ticks = 15;
-  /// A woken home calls two directories, so this rate costs each about a quarter of a core.
+  /// Each notified home calls two directories, so 100 homes a second cost each about 1/4 of a core.
   static constexpr std::size_t homes_per_tick = 100;
 
   void begin();
-  /// Call it every second. It adds to `orders` the wakes for this directory's next batch of homes.
+  /// Call it every second. Adds to `orders` the change notices for this directory's next homes.
   void tick(const PresenceTable& presence, ServiceAgreement::Place place,
             std::vector<LinkOrder>& orders);
 

@@ -63,8 +63,8 @@ BrowserDialMachine::Effects BrowserDialMachine::step(const External& input, Inst
   return out;
 }
 
-/// Keeps the home connected to directories while it awaits the domain or has certificate outcomes
-/// to report, or while DOMAIN/NAME is on and a server is too old to relay that setting.
+/// Keeps the home connected to directories while it awaits the domain or has certificate results to
+/// report, or while its short URL is enabled and a server is too old to relay that setting.
 void BrowserDialMachine::keep_directories(Effects& out) {
   const bool is_relayed = !has_met_older_ && std::ranges::all_of(servers_, [](const auto& each) {
     return relays_names(each.second);
@@ -124,8 +124,6 @@ BrowserDialMachine::Effects BrowserDialMachine::step(const NodesListed& listed, 
   nodes_ = listed.nodes;
   return {};
 }
-
-// ---- the domain ----
 
 BrowserDialMachine::Effects BrowserDialMachine::step(const TimerFired& fired, Instant /*now*/) {
   Effects out;
@@ -212,8 +210,6 @@ void BrowserDialMachine::ask_again(bool has_edge, Effects& out) {
   out.timers.push_back({++last_timer_, has_edge ? pause_with_edge : pause_});
   pause_ = has_edge ? pause_first : std::min(2 * pause_, pause_without_edge_max);
 }
-
-// ---- browsers ----
 
 /// Keeps idle data connections to `super_peer` ready, once a browser there has authenticated.
 void BrowserDialMachine::wish_parking(const PeerInfo& super_peer, Effects& out) const {

@@ -14,7 +14,7 @@
 
 namespace hearth::edge {
 
-/// The owner has turned HTTPS through the edge on or off.
+/// The home's owner has turned browser access through the service's public HTTPS proxy on or off.
 struct EnableBrowsers {
   bool is_enabled = false;
 };
@@ -57,8 +57,8 @@ class BrowserDialMachine {
   using Effects = hearth::Effects<Command>;
   static constexpr const char* name = "browsers";
 
-  /// While the service has no edge, the polling interval doubles from `pause_first` up to
-  /// `pause_without_edge_max`. Once it has one, the interval is `pause_with_edge`.
+  /// Until a directory names the service's public domain, the interval between requests for it
+  /// doubles from `pause_first` up to `pause_without_edge_max`. Then it is `pause_with_edge`.
   static constexpr Millis pause_first{1000};
   static constexpr Millis pause_without_edge_max{60'000};
   static constexpr Millis pause_with_edge{600'000};
@@ -92,12 +92,12 @@ class BrowserDialMachine {
   seal::NodeList nodes_;
   std::map<NodeId, PeerInfo> servers_;
   std::vector<CertificateOrder> untold_;  ///< Unreported ACME order results, oldest first.
-  bool tells_order_ = false;              ///< The pending request carries `untold_.front()`.
+  bool tells_order_ = false;              ///< The pending request reports the oldest ACME result.
   CertificatePolicy policy_;              ///< The last accepted policy on which CAs to use.
-  EdgeService service_;                   ///< The edges' last known domain and port.
+  EdgeService service_;                   ///< The last known domain and port that browsers use.
   bool is_enabled_ = false;
   bool takes_name_ = false;
-  bool has_met_older_ = false;  ///< The directory that connected last predates relayed DOMAIN/NAME.
+  bool has_met_older_ = false;  ///< The last directory to connect cannot relay the short URL.
   bool is_asking_ = false;
   bool is_answered_ = false;        ///< A directory's answer was accepted since `EnableBrowsers`.
   bool keeps_directories_ = false;  ///< The link was last told to stay connected to directories.

@@ -50,8 +50,6 @@ relay::EngineCounts EdgeEngineMachine::counts() const {
   return {all_.size(), pending_.size(), all_.size() - pending_.size(), refused_};
 }
 
-// ---- browsers ----
-
 EdgeEffects EdgeEngineMachine::accepted(ConnectionId id, const std::string& source, Instant now) {
   EdgeEffects out;
   constexpr std::uint32_t calls_for_a_rate = 20;
@@ -219,8 +217,6 @@ std::uint64_t EdgeEngineMachine::begin_attempt(ConnectionId id) {
   return last_attempt_;
 }
 
-// ---- super-peers ----
-
 void EdgeEngineMachine::try_next(ConnectionId id, Instant now, EdgeEffects& out) {
   auto& browser = browsers_.at(id);
   close_upstream(browser, true, out);
@@ -352,8 +348,6 @@ void EdgeEngineMachine::join(ConnectionId id, EdgeEffects& out) {
   set_deadline(id, std::nullopt);
 }
 
-// ---- ends ----
-
 EdgeEffects EdgeEngineMachine::drained(ConnectionId id, Instant now) {
   EdgeEffects out;
   const auto owner = browser_of(id);
@@ -448,8 +442,6 @@ ConnectionId EdgeEngineMachine::browser_of(ConnectionId id) const {
   }
   return browsers_.contains(id) ? id : 0;
 }
-
-// ---- time ----
 
 void EdgeEngineMachine::set_deadline(ConnectionId id, std::optional<Instant> deadline) {
   if (const auto before = std::exchange(browsers_.at(id).deadline, deadline)) {

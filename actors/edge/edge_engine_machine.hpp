@@ -24,8 +24,9 @@
 
 namespace hearth::edge {
 
-/// Limits of an edge. A source is an IPv4 address or an IPv6 /64. A browser is pending until it is
-/// spliced to its home or to the edge's own web site.
+/// Connection limits and timeouts of an edge, the public proxy between browsers and homes. A source
+/// is an IPv4 address or an IPv6 /64. A browser's connection is pending until the edge starts
+/// forwarding it to a home or to the edge's own web site.
 struct EdgeLimits {
   std::size_t browsers = 8192;
   std::size_t browsers_per_source = 640;
@@ -42,12 +43,12 @@ struct EdgeLimits {
   std::size_t spare = 0;  ///< Pending connections allowed beyond `browsers`, for health checks.
 };
 
-/// The loopback ports of the edge's own web site. A port of 0 means that it does not listen.
+/// The loopback ports to which the edge proxy forwards requests for its own web site. 0: unused.
 struct SitePorts {
-  std::uint16_t plain = 0;    ///< For connections that speak unencrypted HTTP.
-  std::uint16_t tls = 0;      ///< For TLS connections to the bare domain and to www.DOMAIN.
-  std::uint16_t tunnels = 0;  ///< For TLS tunnels to servers, and health checks at check.DOMAIN.
-  std::uint16_t acme = 0;     ///< For a CA's acme-tls/1 challenge for the bare domain.
+  std::uint16_t plain = 0;    ///< The port for unencrypted HTTP.
+  std::uint16_t tls = 0;      ///< The port for TLS connections to DOMAIN and www.DOMAIN.
+  std::uint16_t tunnels = 0;  ///< The port for TLS tunnels to servers, and for check.DOMAIN.
+  std::uint16_t acme = 0;     ///< The port for a CA's acme-tls/1 challenge for DOMAIN itself.
 };
 
 enum class Refusal : std::uint8_t {

@@ -18,7 +18,7 @@ class EdgeFinder {
   using Effects = hearth::Effects<Command>;
   static constexpr const char* name = "edges";
 
-  /// Until a directory names an edge, the retry interval doubles from `pause_first` to `pause_max`.
+  /// Retries of the request for the edge proxies' address back off from this up to `pause_max`.
   static constexpr Millis pause_first{2000};
   static constexpr Millis pause_max{3'600'000};
 

@@ -41,7 +41,7 @@ void EdgeFitness::awaited(const NodeId& server, Millis so_far, Instant now) {
 void EdgeFitness::note(const NodeId& server, bool is_missed, Instant now) {
   auto& judged = servers_.at(server);
   if (is_missed && judged.misses.none()) {
-    doubt_all();  // This edge may be at fault, so poll all servers more often.
+    doubt_all();  // The delay may be on our side, so poll all servers more often to compare.
   }
   judged.shares_doubt = false;
   judged.noted_at = now;
@@ -93,7 +93,7 @@ std::vector<NodeId> EdgeFitness::tick(Instant now) {
   }
   const bool is_slow = trouble() == Trouble::late;
   const bool is_out = is_slow && is_withdrawn(now);
-  // A slow edge runs one probe at a time, because more would overload it.
+  // While this proxy is slow, it runs one health probe at a time: more would overload it.
   bool is_busy = std::ranges::any_of(servers_, [](auto& each) { return each.second.is_on_trial; });
   std::vector<NodeId> due;
   for (auto& [id, server] : servers_) {
@@ -117,12 +117,12 @@ void EdgeFitness::tried(const NodeId& server, bool has_worked, Instant now) {
   }
   auto& judged = found->second;
   if (!has_worked && !judged.has_failed) {
-    suspect_all(judged.role);  // This edge may be at fault, so probe the role's other servers.
+    suspect_all(judged.role);  // The failure may be on our side, so probe all servers of this role.
   }
   judged.is_on_trial = false;
   judged.is_suspected = judged.has_failed = !has_worked;
-  // Only slow probes are recorded. Probes are small, so fast ones would hide the low bandwidth that
-  // the padded `IntroduceEdge` requests reveal.
+  // A successful probe enters the server's latency history only if it was slow. Probes are small,
+  // so fast ones would hide the low bandwidth that the padded periodic polls reveal.
   const auto took = std::chrono::ceil<Millis>(now - (judged.trial_at - trial_time));
   if (has_worked && lateness_.is_delayed(server, took, round_trips_of_a_trial)) {
     note(server, true, now);
@@ -134,7 +134,7 @@ void EdgeFitness::compare(const TroublesListed& listed, const NodeId& self, Inst
     if (each.edge == self && each.is_outdone && is_fault(trouble())) {
       withdraw(now);
     }
-    // An idle edge would not notice a fault that another has newly reported, so check for it here.
+    // When an edge proxy reports a new fault, test for it here too: an idle proxy would miss it.
     if (!each.is_lasting && each.trouble == Trouble::no_directory) {
       suspect_all(Role::directory);
     } else if (!each.is_lasting && each.trouble == Trouble::few_super_peers) {

@@ -9,9 +9,9 @@
 
 namespace hearth::edge {
 
-/// EdgeFitness decides whether an edge and its servers are healthy, by whether the edge's own
-/// requests succeed in time. These are periodic `IntroduceEdge` polls, and probes (trials) that ask
-/// a server for a nonexistent home.
+/// EdgeFitness decides whether an edge (the public proxy for browsers) and the servers behind it
+/// are healthy, by whether the edge's own requests succeed in time. These are periodic polls, and
+/// probes (trials) that ask a server for a nonexistent home.
 ///
 /// A browser's failure only triggers a probe, because its home may be off or its name made up.
 /// Failed probes are repeated, so an edge recovers without traffic. Call `tick` every 250 ms.
@@ -26,17 +26,17 @@ class EdgeFitness {
   static constexpr std::size_t misses_of_a_fault = 6;
   /// The polling interval for a suspect server, so that its last requests span only a few seconds.
   static constexpr Millis pause_in_doubt{500};
-  /// A slow edge that has left DNS looks healthy for lack of load, so it reports its old miss rate
-  /// for `hold_first`. That doubles, up to `hold_most`, if it leaves again soon after returning.
+  /// A slow proxy that is taken out of DNS looks healthy for lack of load, so it keeps reporting
+  /// its old share of late requests this long. A quick relapse doubles that, up to `hold_most`.
   static constexpr Millis hold_first{60'000};
   static constexpr Millis hold_most{960'000};
 
-  /// Records a poll's response time, even on failure. Call it only if `server` accepts the edge.
+  /// Records a poll's response time, even on failure. Call it only once `server` has authorised us.
   void timed(const NodeId& server, Role role, Millis took, Instant now);
-  /// Reports that an `IntroduceEdge` is still unanswered after `so_far`. Once it is overdue, it
+  /// Reports that a poll of `server` is still unanswered after `so_far`. Once it is overdue, it
   /// counts as one more late request every `pause_in_doubt`.
   void awaited(const NodeId& server, Millis so_far, Instant now);
-  /// Marks `server` as disconnected. Its late requests are kept, as a bad network causes both.
+  /// Marks `server` as disconnected, but keeps its late-request history: a bad network causes both.
   void lose(const NodeId& server);
   void suspect(const NodeId& server);
   /// Returns the servers to probe now. Report each outcome with `tried`.
@@ -46,9 +46,9 @@ class EdgeFitness {
   void compare(const TroublesListed& listed, const NodeId& self, Instant now);
 
   /// The percentage of late or failed requests to directories or to super-peers, whichever is
-  /// worse. After a slow edge has left DNS, the value it had then is a lower bound for a while.
+  /// worse. Once this proxy is taken out of DNS as slow, it stays at least that high for a while.
   [[nodiscard]] std::uint8_t missed_percent() const;
-  /// The fault to report if too many requests are late or fail; otherwise `crowded` or `none`.
+  /// The fault if too many requests are late or fail; otherwise whether the proxy is nearly full.
   [[nodiscard]] Trouble trouble() const;
   /// The recent peak of incoming connections per second. It is reported with `missed_percent`,
   /// which stays high after the load that raised it has gone, so the current rate would mislead.

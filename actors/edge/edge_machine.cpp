@@ -16,11 +16,11 @@ namespace {
 constexpr Timer edge_tick{1, Millis{250}};
 constexpr Millis lookup_budget{1500};
 constexpr Millis introduction_pause{2000};
-/// The timeout of `IntroduceEdge` once the server has accepted the permit. It is long, so that even
-/// a slow edge gets the answer, which may tell it to leave DNS because other edges do better.
+/// The timeout of a status poll to a server that has authorised this proxy. It is long, so that
+/// even a slow proxy gets the answer, which may take it out of DNS because others do better.
 constexpr Millis verdict_budget{20'000};
 constexpr Millis domain_pause{1000};
-/// For this long, a super-peer that failed to connect a home ranks after its equally healthy peers.
+/// For this long, the super-peer that last failed to reach a home ranks after equally healthy ones.
 constexpr Millis failure_memory{30'000};
 /// For this long, the edge claims to be draining to a super-peer that has become slow, so that the
 /// browsers connected through that super-peer reconnect through another.
@@ -79,7 +79,7 @@ EdgeMachine::Effects EdgeMachine::step(const External& input, Instant now) {
     fitness_.count_calls(calls->per_s);
   } else {
     config_.permit = std::get<NewPermit>(input).permit;
-    // Make the polls due, so servers get the new permit before the old one's signer is delisted.
+    // Present the new authorisation at once, before the old one's signer leaves the node list.
     for (auto& [id, server] : servers_) {
       server.introduce_at = server.introduction == 0 ? Instant{} : server.introduce_at;
     }
@@ -87,8 +87,6 @@ EdgeMachine::Effects EdgeMachine::step(const External& input, Instant now) {
   }
   return out;
 }
-
-// ---- servers ----
 
 std::vector<NodeId> EdgeMachine::listed_nodes() const {
   std::vector<NodeId> ids;
@@ -312,8 +310,6 @@ void EdgeMachine::show_status(Effects& out) {
     out.commands.emplace_back(status);
   }
 }
-
-// ---- routes ----
 
 EdgeMachine::Effects EdgeMachine::step(const RouteWanted& wanted, Instant now) {
   Effects out;

@@ -27,15 +27,16 @@ struct RegionStatus {
   friend bool operator==(const RegionStatus&, const RegionStatus&) = default;
 };
 
-/// An edge's health. `directories` and `super_peers` count connected servers that have accepted it.
+/// The health of an edge, the public proxy between browsers and homes. `directories` and
+/// `super_peers` count the connected servers that have accepted its signed authorisation.
 struct EdgeStatus {
   std::size_t directories = 0;
   std::size_t super_peers = 0;
-  bool is_refused = false;  ///< A server has refused the permit, and none has accepted it.
+  bool is_refused = false;  ///< A server refused our signed authorisation, and none accepts it.
   std::map<std::string, RegionStatus> regions = {};
-  EdgeService service = {};  ///< The edges' agreed domain and port. Empty domain: unknown.
+  EdgeService service = {};  ///< The public domain and port, from a directory. Empty: unknown.
   Trouble trouble = Trouble::none;
-  bool is_withdrawn = false;  ///< The edge has left DNS, because other edges do better.
+  bool is_withdrawn = false;  ///< This proxy fails its DNS health check, as others do better.
   std::size_t servers_late = 0;
 
   /// Returns why the DNS health check, optionally for `region`, must fail, or "" if it may pass.
@@ -48,7 +49,7 @@ struct NewPermit {
   Bytes permit;
 };
 
-/// Reports that the edge is draining. The machine tells the super-peers, which tell the homes.
+/// Reports that this proxy is shutting down, so that super-peers tell homes to move browsers away.
 struct EdgeLeaving {};
 
 /// Whether the edge is near its limit on connections.
@@ -98,11 +99,11 @@ class EdgeMachine {
  private:
   struct Server {
     PeerInfo info;
-    bool is_ready = false;  ///< The server has accepted the edge's permit.
+    bool is_ready = false;  ///< The server has accepted this proxy's signed authorisation.
     bool is_refused = false;
     bool is_draining = false;
-    std::uint64_t introduction = 0;     ///< The token of the pending `IntroduceEdge`, or 0.
-    Instant introduce_at{};             ///< When the last `IntroduceEdge` was sent or answered.
+    std::uint64_t introduction = 0;     ///< The token of the pending status poll, or 0.
+    Instant introduce_at{};             ///< When the last status poll was sent or answered.
     Instant timely_at{};                ///< When this server was last polled while not rated slow.
     std::uint64_t domain_question = 0;  ///< The token of the pending `DescribeEdge`, or 0.
     Instant ask_domain_at{};

@@ -22,7 +22,7 @@ struct RouteWanted {
   std::vector<NodeId> tried = {};  ///< The super-peers that have failed this browser, in order.
   /// A super-peer refused though the home seems present, so the edge will not await a reconnect.
   bool was_turned_away = false;
-  /// The last super-peer answered `unreachable`, as it does when the home abandons the stream.
+  /// A super-peer answered the first attempt with `unreachable`, as when a home abandons a stream.
   bool was_cut_off = false;
 };
 

@@ -48,7 +48,7 @@ class NameLookups {
   }
 
  private:
-  std::map<std::uint64_t, std::uint64_t> visitors_;  ///< Visitor ids, by pending request's token.
+  std::map<std::uint64_t, std::uint64_t> visitors_;  ///< Which browser asked, by request token.
   std::map<std::uint64_t, std::size_t> unanswered_;  ///< Pending request counts, by visitor id.
 };
 

@@ -10,7 +10,7 @@
 
 namespace hearth::edge {
 
-/// RateLimit is a token bucket for each source. A source whose bucket is full takes no memory.
+/// RateLimit is a token bucket for each source. To save memory, it forgets buckets that are full.
 class RateLimit {
  public:
   /// While this many buckets are in use, further sources are not limited.

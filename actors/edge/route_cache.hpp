@@ -21,9 +21,9 @@ struct Route {
   Instant failed_at{};
 };
 
-/// RouteCache remembers each home's super-peers. A route is evicted only when it is the oldest in a
-/// full cache, so playback continues while no directory answers. Unknown labels have a separate
-/// limit, so that made-up labels cannot evict real routes.
+/// RouteCache remembers each home's super-peers, by the home's DNS label. A route is evicted only
+/// when it is the oldest in a full cache, so playback continues while no directory answers. Host
+/// names of no known home have a separate limit, so that made-up ones cannot evict real routes.
 class RouteCache {
  public:
   static constexpr std::size_t routes_max = 200'000;

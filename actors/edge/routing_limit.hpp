@@ -34,7 +34,7 @@ class RoutingLimit {
     for (auto* times : {&joins_, &refusals_}) {
       times->erase(times->begin(), std::ranges::lower_bound(*times, now - routing_time));
     }
-    // Stop counting browsers older than `memory`: they wait for their homes, not for the edge.
+    // A browser that has waited this long waits for its home, so it no longer counts as our load.
     while (!routing_.empty() && now - routing_.begin()->second > memory) {
       routing_.erase(routing_.begin());
     }

@@ -77,7 +77,7 @@ Coverage coverage_of(std::vector<ObjectName> names) {
     return std::tie(a.node, a.boot, a.first, a.last) < std::tie(b.node, b.boot, b.first, b.last);
   });
   Coverage coverage;
-  // The highest event number so far in the objects with the previous object's node and boot.
+  // The highest event number seen so far in the files of one server process (node and boot).
   std::uint64_t covered = 0;
   for (std::size_t i = 0; i < names.size(); ++i) {
     const auto& name = names[i];

@@ -44,7 +44,7 @@ struct ObjectName {
 struct Coverage {
   /// The number of events in the gaps between one node's objects, which the store has lost.
   std::uint64_t missing = 0;
-  /// Two objects share an event, because a server was started from a copy of its data folder.
+  /// Two stored files hold the same telemetry event, as when a server's data folder was copied.
   bool has_overlap = false;
 };
 

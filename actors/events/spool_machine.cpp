@@ -185,7 +185,7 @@ void SpoolMachine::on(const PutEnded& ended, Instant now, Effects& out) {
   status_.is_refusing = false;
   sealed_end_ = 0;
   write(std::move(shipped), out);
-  // Takes a token from the upload rate limiter. Flushes and backlogs upload without one, so the
+  // Takes a token from the upload rate limiter. Flushes and backlogs do not wait for one, so the
   // debt is capped: they delay later events by at most one `object_spacing`.
   burst_refilled_at_ = std::min(std::max(burst_refilled_at_, now) + limits_.object_spacing,
                                 now + burst_objects * limits_.object_spacing);

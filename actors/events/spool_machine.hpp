@@ -25,7 +25,7 @@ struct SpoolLimits {
 
 /// Asks to upload all spooled events now. `SpoolStatus::flush_ended` reports completion.
 struct Flush {
-  std::uint64_t id = 0;  ///< Chosen by the sender, from 1 upwards. `flush_ended` echoes it.
+  std::uint64_t id = 0;  ///< The sender's number for this request, from 1. The status echoes it.
 };
 
 /// The outcome of the last `PutObject`. After an error the object may or may not be stored.
@@ -39,14 +39,14 @@ struct PutObject {
   std::string lines;
 };
 
-/// SpoolStatus is emitted after every change, once the change is durable.
+/// The state of the on-disk queue of telemetry events to upload, emitted once a change is durable.
 struct SpoolStatus {
   std::uint64_t boot = 0;
   std::uint64_t head = 1;  ///< The number of the oldest event not known to be uploaded.
   std::uint64_t next = 1;  ///< The number that the next event gets.
   std::uint64_t bytes = 0;
   WallTime oldest = {};  ///< When the oldest waiting event was accepted, if there is one.
-  /// `accepted`, `refused`, `shipped` and `failed_puts` count from the start of the process.
+  /// Counts since process start: events queued, dropped and uploaded, and failed uploads.
   std::uint64_t accepted = 0;
   std::uint64_t refused = 0;
   std::uint64_t shipped = 0;
@@ -79,7 +79,7 @@ class SpoolMachine {
   static constexpr Millis retry_last{15'000};
   static constexpr int burst_objects = 60;
 
-  /// `clock`, and the log that is later passed to `recover`, must outlive the machine.
+  /// Keeps references to `clock` and to the log later passed to `recover`: both must outlive it.
   SpoolMachine(Source source, const WallClock& clock, SpoolLimits limits = {});
 
   /// Errors: `log_corrupt`, `format_newer`.
@@ -102,7 +102,7 @@ class SpoolMachine {
   [[nodiscard]] Instant next_due(Instant now) const;
   /// Emits a `PutObject` if one is due, or sets the timer for it, unless an upload is in flight.
   void ship(Instant now, Effects& out);
-  /// Builds the next object. Returns nothing while the oldest event is not yet on disk.
+  /// Batches queued events into one file to upload. Returns nothing until the oldest is on disk.
   [[nodiscard]] Result<std::optional<PutObject>> gather();
   [[nodiscard]] Result<void> find_oldest();
   void write(std::vector<storage::Row> rows, Effects& out) const;

@@ -64,7 +64,7 @@ FleetMachine::Effects FleetMachine::step(const NodesListed& /*listed*/, Instant 
   return with_owed({});
 }
 
-/// Adopts `signed_list` if valid and newer. `Config::signed_list` may lack our own latest change.
+/// Adopts a signed node list if it is valid and newer: the network layer's copy may lag ours.
 void FleetMachine::adopt(Bytes signed_list) {
   auto list = seal::verify_node_list(signed_list, config_.roots, WallTime{});
   if (list && seal::outranks(signed_list, list.value().version(), signed_list_, list_.version())) {
@@ -145,7 +145,7 @@ Result<FleetChanged> FleetMachine::decide(const Envelope& request, const NodeId&
           ? amend(with_member(list_, root_list_, member, is_connected), {Outcome::added, {id}}, out)
           : amend(without_members(list_, root_list_, {id}), {Outcome::removed, {id}}, out);
   HEARTH_TRY(amended);
-  if (change.action == Action::add_super_peer) {  // Only a join proves the token; leaving does not.
+  if (change.action == Action::add_super_peer) {  // A leave request needs no join token.
     unproven_.erase(id);
   }
   return FleetChanged{list_for_member(signed_list_), {}};
@@ -190,8 +190,8 @@ void FleetMachine::evict_unproven(Instant now, Effects& out) {
       late.push_back(id);
     }
   }
-  // A removed member owes its token proof for two more ticks, as another directory's concurrent
-  // list may restore it. Then forget it: if it rejoins, it shows its token to one directory only.
+  // A removed super-peer must still show a valid join token if another directory's concurrent list
+  // restores it within two ticks. Then forget it: a rejoin shows the token to one directory only.
   std::erase_if(unproven_, [](const auto& each) { return each.second.ticks_unlisted >= 2; });
   if (!late.empty()) {
     // The error is ignored: a directory that cannot amend the node list can remove nobody.

@@ -27,13 +27,15 @@ struct OwedProofs {
   friend bool operator==(const OwedProofs&, const OwedProofs&) = default;
 };
 
-/// Reports the outcome of a join, a removal or an edge's permit request, or a change of the owed
-/// proofs. The directory logs and counts it, and distributes any amended node list.
+/// Reports a super-peer's join or removal, an edge proxy's request for authorisation, or a change
+/// in who must show a join token again. The directory logs and counts it, and distributes any
+/// amended node list.
 struct FleetNews {
   Outcome outcome = Outcome::refused;
   std::vector<NodeId> members = {};
   Bytes signed_list = {};  ///< The amended node list to distribute. Empty: no change.
-  OwedProofs owed = {};    ///< Set for `proofs_changed`. The node must store it for its next start.
+  /// For `proofs_changed`: who has yet to show a join token again. Store it for the next start.
+  OwedProofs owed = {};
 };
 
 /// FleetMachine, a directory's actor "fleet", decides which super-peers are added to the delegated
@@ -50,7 +52,8 @@ class FleetMachine {
   using Effects = hearth::Effects<Command>;
   static constexpr const char* name = "fleet";
 
-  /// A super-peer's time to prove its join token again. It retries within 8 s, so it gets 2 tries.
+  /// After a new root-signed node list, a super-peer has this long to show that it still holds a
+  /// valid join token (the secret that admitted it). It retries within 8 s, so it gets two tries.
   static constexpr Millis proof_timeout{25'000};
   /// The hard limit on waiting for a join token's proof. `proof_timeout` restarts while this
   /// directory is overloaded or cut off from the majority, which a token thief could bring about.
@@ -88,7 +91,7 @@ class FleetMachine {
   };
 
   struct Duty {
-    std::optional<Instant> since = {};  ///< Start of the wait for a token proof, set at a tick.
+    std::optional<Instant> since = {};  ///< When the wait for the member's join token began.
     Instant deadline{};
     int ticks_unlisted = 0;
   };

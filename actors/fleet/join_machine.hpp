@@ -15,9 +15,9 @@ struct Joined {
   Bytes permit;
 };
 
-/// JoinMachine sends one `ChangeFleet` to each directory in turn until one grants it, and emits
-/// exactly one result. It stores nothing, and relies on `Config::roots` to verify the answer. All
-/// members try the directories in the same order, which makes concurrent amendments rare.
+/// JoinMachine asks each directory in turn to add or remove a super-peer, or to authorise an edge
+/// proxy, until one does, and emits one result. It stores nothing, and verifies the answer with the
+/// root keys. All callers use the same order, which makes concurrent edits of the node list rare.
 ///
 /// Errors: the most informative refusal, or `unreachable`. A directory that is too old or accepts
 /// no tokens gives `actor_unknown`, and one with an older node list gives `sequence_moved`.

@@ -1,5 +1,5 @@
 #pragma once
-// Timers for a super-peer or edge that joined by token: when it rejoins, and when it may exit.
+// Timers for a server that joined the cluster with a shared secret: when to rejoin, when to exit.
 
 #include "messages/base/types.hpp"
 
@@ -13,8 +13,8 @@ class RejoinTimer {
   static constexpr Millis pause_min{2000};
   static constexpr Millis pause_max{8000};
 
-  /// Call it about every second. Returns true when a rejoin is due. Pass `has_place` as true while
-  /// no rejoin is needed, which resets the backoff.
+  /// Call it about every second. Returns true when this server should ask to join the cluster
+  /// again. Pass `has_place` as true while it need not, which resets the backoff.
   [[nodiscard]] bool is_due(bool has_place, Instant now);
 
  private:

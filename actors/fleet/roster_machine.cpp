@@ -29,7 +29,7 @@ RosterMachine::RosterMachine(const NodeId& self, seal::NodeList nodes, const Kno
   }
 }
 
-/// At an edge, connects to the directories: without a valid permit, no other machine runs to do so.
+/// An edge proxy dials the directories here, since its other actors run only once it is authorised.
 RosterMachine::Effects RosterMachine::start(Instant /*now*/) {
   Effects out;
   for (const auto& node : nodes_.nodes) {
@@ -56,7 +56,7 @@ void RosterMachine::note_edges() {
       known.noted_at = std::max(now, known.noted_at + 1);
     }
   }
-  // Record each connected edge's permit, overriding what other directories have reported about it.
+  // Record the signer and domain of each connected proxy's authorisation, overriding other reports.
   std::set<NodeId> connected;
   for (const auto& [issuer, id, service] : facts_.accepted) {
     connected.insert(id);
@@ -68,7 +68,7 @@ void RosterMachine::note_edges() {
     }
     known.renews_itself = known.renews_itself || facts_.of_servers.contains(id);
   }
-  // Forget an edge that left on purpose. If it returns, its join token admits it again.
+  // Forget an edge proxy that shut down on purpose. If it returns, its join token admits it again.
   for (auto& [id, known] : edges) {
     const auto load = state_.loads.find(id);
     if (load != state_.loads.end() && load->second.is_leaving && !connected.contains(id)) {

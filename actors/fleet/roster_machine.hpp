@@ -14,11 +14,12 @@
 
 namespace hearth::fleet {
 
-/// What a server tells `RosterMachine` each second. Only directories set more than `now` and `own`.
+/// The input that a server supplies each second: the time and its own load report. Only a directory
+/// sets the other fields, which concern edges (public proxies for browsers) and Raft.
 struct RosterFacts {
   WallTime now = {};
   ReportServer own = {};
-  std::vector<seal::EdgePermit> accepted = {};  ///< The permits of the connected edges.
+  std::vector<seal::EdgePermit> accepted = {};  ///< The connected proxies' signed authorisations.
   std::set<NodeId> of_servers = {};             ///< Edges that run inside a `hearth serve` process.
   /// Permits that the operator has renewed, by edge id. An empty permit means: forget that edge.
   std::map<NodeId, Bytes> signed_anew = {};
@@ -32,8 +33,8 @@ struct RosterState {
   std::map<NodeId, std::string> disk_problems = {};  ///< By server, if it reports a problem.
   /// The load of each connected directory and super-peer, and the last one of each known edge.
   std::map<NodeId, ServerLoad> loads = {};
-  Bytes permit = {};               ///< The last valid permit that a directory sent to this edge.
-  edge::EdgeService service = {};  ///< The domain and port in `permit`.
+  Bytes permit = {};               ///< The last valid signed authorisation sent to this proxy.
+  edge::EdgeService service = {};  ///< The domain and port that this proxy is authorised to serve.
   /// The last reported number of super-peers that accept homes. An older directory reports 0.
   std::optional<std::uint32_t> open_super_peers = {};
   std::uint64_t term = 0;  ///< The highest Raft term that a directory has reported.
@@ -41,10 +42,10 @@ struct RosterState {
 };
 
 /// RosterMachine, every server's actor "roster", decides when to report the server's load to each
-/// directory. At a directory it also tracks the edges, connected or not, and delivers permits that
-/// the operator has renewed. It signs nothing, and stores a client's report only if the client is a
-/// known edge. It has no timer, and relies on the node to supply `RosterFacts` every second and to
-/// store the edges that it emits.
+/// directory. At a directory it also tracks the edges (public proxies for browsers), connected or
+/// not, and delivers their permits (signed authorisations) when the operator renews them. It signs
+/// nothing, and stores a client's report only if the client is a known edge. It has no timer: the
+/// node must supply `RosterFacts` every second, and store the edges that it emits.
 class RosterMachine {
  public:
   using External = RosterFacts;
@@ -52,8 +53,8 @@ class RosterMachine {
   using Effects = hearth::Effects<Command>;
   static constexpr const char* name = "roster";
 
-  /// How often an edge reports its load. It is short because a renewed permit reaches the edge in
-  /// the reply to a report, and the operator waits for that.
+  /// How often an edge proxy reports its load to the directories. It is short because the reply
+  /// delivers the proxy's renewed authorisation, and the operator waits for that.
   static constexpr Millis edge_period{900};
   static constexpr Millis server_period{5000};
   /// The minimum interval between reports of a changed load, which on a busy server always changes.

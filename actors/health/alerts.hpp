@@ -41,7 +41,7 @@ enum class Check : std::uint8_t {
 
 struct CheckInfo {
   Check check = Check::other;
-  std::string_view name;   ///< Used in JSON and metrics. Both export checks are named "export".
+  std::string_view name;   ///< The health check's name in JSON and metrics. Two share "export".
   std::string_view alert;  ///< The Prometheus alert's name. Empty if the check has none.
   /// The Prometheus metric that triggers `alert`. Empty if it is the check's own pass/fail gauge.
   std::string_view metric = {};
@@ -50,7 +50,7 @@ struct CheckInfo {
 /// Returns the name, alert and metric of every check, in the order of the enum `Check`.
 [[nodiscard]] std::span<const CheckInfo> known_checks();
 [[nodiscard]] const CheckInfo& info_of(Check check);
-/// Returns the first check of that name, or `other`.
+/// Returns the first health check that is called `name` in JSON and metrics, or `Check::other`.
 [[nodiscard]] Check check_named(std::string_view name);
 
 /// The alert's section of docs/operating/alerts.md as one line, without links or emphasis, or "".

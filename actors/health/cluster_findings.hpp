@@ -16,7 +16,7 @@ namespace hearth::health {
 
 struct Finding {
   Check check = Check::other;
-  std::string text;  ///< A cause and a remedy.
+  std::string text;  ///< Tells the operator what is wrong and, if known, how to mend it.
 };
 
 [[nodiscard]] std::vector<Finding> findings_in(const HealthChecks& checks);
@@ -39,11 +39,12 @@ struct ServerTroubles {
                                                     const seal::NodeList& list);
 
 struct DrainFindings {
-  std::vector<std::string> problems;  ///< Set if all running super-peers are drained.
-  std::vector<std::string> warnings;  ///< Set if only some super-peers are drained.
+  std::vector<std::string> problems;  ///< Messages if no running super-peer accepts homes.
+  std::vector<std::string> warnings;  ///< Messages if only some super-peers refuse new homes.
 };
 
-/// Reports each drained super-peer. `is_drained` covers all that run and are not leaving for good.
+/// Returns a message for each super-peer that is drained (told to take no homes), asking the
+/// operator to undrain it. `is_drained` covers all that run and are not leaving for good.
 [[nodiscard]] DrainFindings drain_findings(const std::map<NodeId, bool>& is_drained,
                                            const seal::NodeList& list);
 

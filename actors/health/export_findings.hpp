@@ -1,5 +1,5 @@
 #pragma once
-// Pure functions that turn the outcome of a directory's exports into findings for the operator.
+// Pure functions that tell the operator when a directory's account backups (exports) fail or lag.
 
 #include "messages/base/types.hpp"
 
@@ -26,7 +26,7 @@ struct LastExport {
 [[nodiscard]] std::optional<std::string> export_finding(const std::optional<LastExport>& last,
                                                         WallTime now);
 
-/// Returns the export problems that are too minor to hold up an upgrade or a drill.
+/// Returns warnings that the account backup is missing, failed or late. They block no upgrade.
 [[nodiscard]] std::vector<std::string> export_warnings(const std::optional<LastExport>& last,
                                                        WallTime now);
 

@@ -134,7 +134,9 @@ HealthChecks LoadChecks::checks() const {
   }
   HealthChecks all{overload_check(name_of(role_), is_overloaded_),
                    capacity_check("sessions", session_load_, "sessions"), syncs};
-  if (role_ == Role::directory) {  // Not for a super-peer: slow homes would fail `requests`.
+  // Only a directory checks request latency and the number of online homes. At a super-peer, slow
+  // homes would fail the latency check.
+  if (role_ == Role::directory) {
     all.insert(all.end(), {requests_.check(), homes_.check()});
   }
   return all;

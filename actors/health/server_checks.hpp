@@ -1,5 +1,5 @@
 #pragma once
-// The health checks of docs/operating/metrics.md, as pure functions of what a process knows.
+// The health checks of docs/operating/metrics.md, computed without I/O from what a process knows.
 
 #include "actors/edge/edge_engine_machine.hpp"
 #include "actors/edge/edge_machine.hpp"
