@@ -14,8 +14,8 @@
 
 namespace hearth::link {
 
-using DataId = std::uint64_t;   ///< A connection of a pool. Never 0, never reused.
-using DataJob = std::uint64_t;  ///< A request to a pool. Never 0, never reused.
+using DataId = std::uint64_t;   ///< Identifies a pooled connection. Never 0, never reused.
+using DataJob = std::uint64_t;  ///< Identifies a request for a connection. Never 0 or reused.
 
 /// DataRequest asks a pool for a data connection that is authenticated and ready to carry a stream.
 struct DataRequest {
@@ -47,7 +47,7 @@ struct CloseData {
 /// Completes a request to the pool: the caller gets the connection, which now carries the stream.
 struct HandOverData {
   DataJob job = 0;
-  DataId id = 0;                            ///< 0 if the job only measured the round trip.
+  DataId id = 0;                            ///< The connection. 0 after a mere latency measurement.
   std::chrono::microseconds round_trip{0};  ///< Measured in the handshake.
   bool was_parked = false;
   /// The pool still awaits TCP's acknowledgement of the stream request. Until `CloseData`, the

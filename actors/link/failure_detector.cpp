@@ -86,12 +86,12 @@ std::optional<PeerHealth> FailureDetector::on_pong(LinkSession& session, const F
 }
 
 void FailureDetector::review_own_lines(Instant now) {
-  // Silence counts only after a further `late_after`, as a slow network makes all peers pause.
+  // A pong must be overdue by `late_after` to count here, as a slow network makes all peers pause.
   const auto is_silent = [this, now](const auto& each) {
     return now - Lateness::late_after >= silent_at(sessions_.at(each.first), each.second);
   };
   // One directory that reports us as late is enough, as commands for the Raft groups that it leads
-  // must reach it. A directory that finds most peers slow reports none of them as late.
+  // must reach it. A directory that finds most peers slow does not start to blame any of them.
   const auto blames_us = [this](const auto& each) {
     return sessions_.at(each.first).finds_us_late;
   };

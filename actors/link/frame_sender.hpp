@@ -63,7 +63,7 @@ class FrameSender {
   std::vector<LinkOutput>& outputs_;
 };
 
-/// Builds a `tunnel` or `detour` frame. Both use one traffic class, so neither overtakes the other.
+/// Builds a frame that opens a tunnel or carries its data. One traffic class keeps them in order.
 [[nodiscard]] OutFrame tunnel_frame(FrameKind kind, std::uint64_t tunnel, BytesView body);
 
 }  // namespace hearth::link

@@ -11,7 +11,7 @@ namespace {
 
 constexpr std::int64_t samples_max = 64;
 /// Refused callers are told to return at this multiple of the rate at which handshakes are
-/// answered, because many of them go to another server instead.
+/// answered, or faster, because many of them go to another server instead.
 constexpr int overbooking = 2;
 constexpr Millis return_after_least{200};
 constexpr Millis long_return{1000};

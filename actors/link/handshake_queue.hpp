@@ -39,8 +39,7 @@ class HandshakeQueue {
     std::optional<Millis> return_after = {};  ///< The retry delay, if the caller is refused.
   };
 
-  /// `limits` outlive the queue.
-  explicit HandshakeQueue(const LinkLimits& limits) : limits_(&limits) {}
+  explicit HandshakeQueue(const LinkLimits& limits) : limits_(&limits) {}  ///< Borrows `limits`.
 
   /// Set it if callers can use another server. Refused callers' retries are then spaced closer.
   void set_rivalled(bool is_rivalled) { is_rivalled_ = is_rivalled; }

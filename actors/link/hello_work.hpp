@@ -13,7 +13,7 @@ namespace hearth::link {
 struct HelloWork {
   seal::NoiseHandshake handshake;
   Bytes hello;
-  std::optional<Bytes> answer = {};  ///< Set by `run`, unless the hello was invalid.
+  std::optional<Bytes> answer = {};  ///< The handshake reply. Stays empty if the handshake fails.
   std::uint64_t connection = 0;
 
   void run() {

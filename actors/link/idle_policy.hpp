@@ -43,7 +43,7 @@ class IdlePolicy {
     const auto* listed = idle_.is_dormant && !keeps_directories_ ? nodes_.find(node) : nullptr;
     return listed != nullptr && listed->role == Role::directory;
   }
-  /// Notes that a dormant home left the directory `node` on purpose. It is redialled on waking.
+  /// Notes that an idle home disconnected from the directory `node`, to redial it when it wakes.
   void on_parked(const NodeId& node) {
     defer(node);
     needs_no_directory_ = true;

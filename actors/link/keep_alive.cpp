@@ -12,7 +12,7 @@ constexpr Millis check_period_least{1000};
 /// A sweep visits every session, so sweeps are spaced out when thousands fall silent at once.
 constexpr std::size_t sessions_per_millisecond_of_pause = 500;
 
-/// The sweep period while a session has unanswered requests or a large backlog.
+/// How often the sessions are checked while one has unanswered requests or a large backlog.
 Millis check_period(const LinkLimits& limits) {
   return std::max(check_period_least, limits.ping_after / 4);
 }
@@ -136,8 +136,7 @@ Instant KeepAlive::check_due(const LinkSession& session, const Watch& watch, Ins
                   session.heard + watch.silence_max + Millis{1});
 }
 
-/// Call it when a peer that was allowed to be quiet must answer again. It forgives the past
-/// silence, so that at least half the usual timeout is left.
+/// Forgives a peer's permitted silence, so that it has at least half the usual timeout to answer.
 void KeepAlive::expect_word(LinkSession& session, Instant now) const {
   session.heard = std::max<Instant>(session.heard, now - limits_.silence_max / 2);
 }

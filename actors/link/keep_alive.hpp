@@ -30,7 +30,7 @@ class KeepAlive {
   void on_beats_ended(LinkSession& session, Instant now);
   void on_closed(const LinkSession& session);
 
-  /// Sets whether the node is idle. Becoming active makes a sweep due at once.
+  /// Sets whether the node is idle. With false, all sessions are due for a liveness check at once.
   void set_at_rest(bool is_at_rest, Instant now);
   [[nodiscard]] bool is_at_rest() const { return is_at_rest_; }
 
@@ -47,7 +47,7 @@ class KeepAlive {
   struct Watch {
     Millis ping_after;
     Millis silence_max;
-    Millis look_after;  ///< The session needs no sweep for a ping until it is silent this long.
+    Millis look_after;  ///< Until it is silent this long, the session is not checked for a ping.
   };
 
   [[nodiscard]] Watch watch_of(const LinkSession& session) const;

@@ -48,7 +48,7 @@ class NameHistory {
     std::vector<Address> addresses;
   };
 
-  std::vector<Answer> answers_;  ///< Oldest first.
+  std::vector<Answer> answers_;  ///< The latest DNS result for each name, oldest first.
 };
 
 }  // namespace hearth::link

@@ -13,7 +13,7 @@ namespace {
 
 constexpr std::size_t list_version_bytes = 24;
 constexpr std::size_t census_bytes = 12;
-/// A home is attached to this many super-peers, each of which counts it.
+/// A home normally connects to this many super-peers, each of which counts it.
 constexpr std::int64_t counts_per_home = 2;
 
 }  // namespace
@@ -52,8 +52,8 @@ bool NodeListGossip::on_version(std::uint64_t session, BytesView body, std::uint
   if (!has_census && body.size() != list_version_bytes) {
     return false;
   }
-  // A directory's first announcement shows whether it accepts counts of homes by their root keys
-  // (`RootCensus`). Our earlier announcements left those counts out, so announce again.
+  // A directory's first version frame shows whether it accepts counts of the homes that have the
+  // newest node list signing keys. Our earlier version frames left those out, so send another.
   if (!peer.has_announced && to_report_.contains(session) && reported_ != RootCensus{}) {
     to_announce_.insert(session);
   }

@@ -14,7 +14,7 @@ namespace hearth::link {
 
 /// NodeListGossip holds a link's signed node list and decides which sessions are sent it. Peers
 /// announce their versions, and the one with the newer list sends it, once for each version. From
-/// the same announcements it counts who has followed a change of the root keys.
+/// the same announcements it counts who has followed a change of the root keys, which sign lists.
 ///
 /// Call `add` and `remove` as sessions come and go, and send what `take_frames` returns after every
 /// other call and at `wake_at`. Pure.
@@ -23,7 +23,7 @@ class NodeListGossip {
   /// The bytes of node lists sent per `burst_period`, which paces a server with many sessions.
   static constexpr std::size_t burst_bytes = std::size_t{4} << 20U;
   static constexpr Millis burst_period{250};
-  /// A super-peer reports changes in how many of its homes have new root keys at most this often.
+  /// How often, at most, a super-peer reports how many of its homes trust the newest signing keys.
   static constexpr Millis report_period{1000};
 
   /// Precondition: `signed_list` has been verified, and `version` is its version.
@@ -59,9 +59,9 @@ class NodeListGossip {
   struct Peer {
     Role role = Role::none;
     bool has_announced = false;
-    /// How many root key changes the peer has. Empty if its release is too old to announce that.
+    /// How many root key changes the peer has announced. Empty before that, or for an old release.
     std::optional<std::uint64_t> generation = {};
-    Rank sent = {};            ///< The rank of the last list sent to the peer.
+    Rank sent = {};            ///< The version of the last node list sent to the peer.
     RootCensus reported = {};  ///< A super-peer's counts of homes with and without new root keys.
   };
 
@@ -77,10 +77,10 @@ class NodeListGossip {
   std::set<std::uint64_t> behind_;  ///< Sessions that are due to be sent our newer node list.
   Instant burst_end_{};
   std::size_t burst_sent_ = 0;
-  RootCensus attached_;  ///< This node's own homes, counted by the root keys that they have.
-  RootCensus heard_;     ///< The sum of all `Peer::reported`, plus servers lacking new root keys.
+  RootCensus attached_;  ///< Our connected homes, by whether they trust the newest signing keys.
+  RootCensus heard_;     ///< The super-peers' counts of homes, plus servers lacking new root keys.
   std::int64_t super_peers_ = 0;
-  std::set<std::uint64_t> to_report_;  ///< The directory sessions that are sent `attached_`.
+  std::set<std::uint64_t> to_report_;  ///< Directory sessions that are sent our counts of homes.
   RootCensus reported_;
   Instant report_due_{};
 };

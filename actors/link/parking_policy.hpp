@@ -28,9 +28,9 @@ class ParkingPolicy {
   static constexpr std::size_t under_load = 4;
   static constexpr std::size_t at_standby = 1;
   static constexpr Millis use_lasts{90'000};
-  /// Two streams that begin at a preferred destination within this time raise its idle connections
-  /// to `under_load` for as long. For seeks, a client also keeps one at the standby super-peer this
-  /// long after a stream.
+  /// Two streams that begin within this time at a peer's main destination raise the number of idle
+  /// connections there for as long. It is also how long after a stream a client keeps an idle
+  /// connection to its fallback super-peer, ready for a seek.
   static constexpr Millis load_window{10'000};
   static constexpr Millis life_least = std::chrono::minutes{13};
   static constexpr Millis life_most = std::chrono::minutes{17};
@@ -44,8 +44,8 @@ class ParkingPolicy {
     bool may_dial = true;  ///< False during the pause after a failure.
   };
 
-  /// `role` matters at a peer's fallback destinations: a home keeps an idle connection there
-  /// whenever the peer is in use, a client only during and just after streams.
+  /// `role` decides when an idle connection is kept to a peer's second-choice servers: by a home
+  /// whenever the peer was used recently, by a client only during and just after streams.
   ParkingPolicy(Role role, std::uint64_t seed) : role_(role), random_(seed) {}
 
   void want(ParkingWish wish, Instant now);
@@ -54,7 +54,7 @@ class ParkingPolicy {
   void stream_ended(const NodeId& peer, Instant now);
   /// Pauses dials to `place`, after a connection there failed to open or was closed soon after.
   void failed(const PlaceId& place, Instant now);
-  /// Resets the backoff of `place`, after an idle connection there carried a stream or stayed open.
+  /// Resets the redial backoff of a destination whose idle connection was used or stayed open.
   void worked(const PlaceId& place);
 
   [[nodiscard]] std::map<PlaceId, Target> targets(Instant now) const;
@@ -86,7 +86,7 @@ class ParkingPolicy {
   Role role_;
   std::minstd_rand random_;
   std::map<NodeId, Peer> peers_;     ///< Dropped once they have no destination and no open stream.
-  std::map<PlaceId, Place> places_;  ///< Dropped once no peer asks for idle connections there.
+  std::map<PlaceId, Place> places_;  ///< Destinations for which some peer wants idle connections.
 };
 
 }  // namespace hearth::link

@@ -27,8 +27,8 @@ struct ParkingWish {
   enum class Path : std::uint8_t { relay, direct };
 
   NodeId peer;                    ///< The streams' other end: a home, a client or a super-peer.
-  std::vector<DataPlace> places;  ///< The primary comes first. Empty to withdraw the request.
-  bool is_use = false;            ///< True after a user's request, which keeps the peer in use.
+  std::vector<DataPlace> places;  ///< Where to connect, best first. Empty: keep no connections.
+  bool is_use = false;            ///< A user just made a request, so streams are likely soon.
   Path path = Path::relay;
 };
 
@@ -42,7 +42,7 @@ class ParkingWishes {
 
   void use(const NodeId& peer) { used_.insert(peer); }
   /// Returns the changed requests for idle connections, given each connected peer's destinations. A
-  /// `use` waits while its peer has no destination, and is dropped if the peer is not in `current`.
+  /// peer's recent activity is reported once it has a destination, or forgotten if it disconnects.
   [[nodiscard]] std::vector<ParkingWish> changes(const Places& current, Instant now);
 
  private:

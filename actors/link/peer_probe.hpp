@@ -15,7 +15,6 @@ class PeerProbe {
   static constexpr std::size_t unanswered_max = 32;
   static constexpr std::size_t samples_kept = 9;
 
-  /// `handshake` is the round trip that the handshake measured.
   explicit PeerProbe(Millis handshake) : samples_{handshake}, round_trip_(handshake) {}
 
   void sent(std::uint64_t correlation, Instant now);

@@ -10,7 +10,7 @@ namespace hearth::link {
 
 namespace {
 
-/// A spare connection with more unsent bytes than this gets no copies until it has caught up.
+/// A spare connection skips duplicating its session's data while more bytes than this are unsent.
 constexpr std::size_t spare_unsent_max = 4 * SpareTable::copy_bytes_max;
 
 bool is_copy(const FrameReceived* frame) {
@@ -63,7 +63,7 @@ void SpareTable::sent(std::uint64_t session, std::uint64_t offset, BytesView byt
   if (offset + bytes.size() - copy->offset <= copy_bytes_max) {
     copy->bytes.insert(copy->bytes.end(), bytes.begin(), bytes.end());
   } else {
-    // The bytes are too many to repeat. An empty copy is still sent, to keep the spares alive.
+    // The batch is too large to duplicate. It is sent empty, as a keep-alive for spare connections.
     copy->bytes.clear();
   }
 }

@@ -20,8 +20,8 @@ namespace hearth::link {
 /// handshake, and `end` when the session is over. Source: docs/dev/formats/link.md. Pure.
 class SpareTable {
  public:
-  static constexpr std::size_t spares_max = 3;  ///< The limit for each session.
-  /// The largest batch of a session's bytes that its spares repeat. A larger one is skipped.
+  static constexpr std::size_t spares_max = 3;  ///< Redundant connections per session.
+  /// The largest batch of a session's bytes that is also sent on its redundant connections.
   static constexpr std::size_t copy_bytes_max = std::size_t{16} << 10U;
 
   struct Copy {
@@ -38,18 +38,17 @@ class SpareTable {
   [[nodiscard]] bool allows(std::uint64_t session) const { return sets_.contains(session); }
   void end(std::uint64_t session);
 
-  /// Returns how many spares the link should dial now: 0 while earlier dials may be pending.
+  /// Returns how many redundant connections to dial now: 0 while earlier dials may be pending.
   [[nodiscard]] std::size_t claim_dials(std::uint64_t session, Instant now);
-  /// Adds a spare connection to a session that `allows` them. Beyond `spares_max`, it replaces the
-  /// one that has been silent longest.
+  /// Adds a redundant connection to `session`. At the limit, it replaces the longest silent one.
   void adopt(std::uint64_t session, std::uint64_t connection, ChannelMachine channel, Instant now);
 
   /// Queues `bytes`, at `offset` in the session's byte stream, for its spare connections to repeat.
   void sent(std::uint64_t session, std::uint64_t offset, BytesView bytes);
-  /// Lets the session's spares repeat its next bytes without waiting for the batch period.
+  /// Lets the session's next bytes be duplicated on its redundant connections without batching.
   void hurry(std::uint64_t session);
 
-  /// Returns the session bytes that a spare has repeated, or nothing if `connection` is no spare.
+  /// Decodes bytes from a redundant connection into session data. Returns none for any other one.
   [[nodiscard]] std::vector<Copy> received(std::uint64_t connection, BytesView bytes,
                                            const LinkTime& at);
   void written(std::uint64_t connection, std::size_t unsent);
@@ -79,8 +78,8 @@ class SpareTable {
 
   const LinkLimits& limits_;
   std::vector<LinkOutput>& outputs_;
-  std::map<std::uint64_t, Set> sets_;      ///< By session.
-  std::map<std::uint64_t, Spare> spares_;  ///< By connection.
+  std::map<std::uint64_t, Set> sets_;      ///< Duplication state, keyed by session number.
+  std::map<std::uint64_t, Spare> spares_;  ///< Redundant connections, keyed by connection number.
 };
 
 }  // namespace hearth::link

@@ -10,7 +10,7 @@ namespace hearth::link {
 /// StreamMerge joins copies of one stream of bytes that arrive on several connections.
 class StreamMerge {
  public:
-  /// Takes the next `bytes` of the main connection, and returns those that no copy has delivered.
+  /// Takes the main connection's next `bytes`. Returns those that no other one has delivered.
   [[nodiscard]] BytesView from_own(BytesView bytes) {
     return from_copy(std::exchange(own_, own_ + bytes.size()), bytes);
   }

@@ -84,8 +84,8 @@ TwinArbiter::Verdict TwinArbiter::judge(LinkSession& old) {
   }
   HEARTH_PROBE(true, "link: two processes run with the same keys");
   if (is_elder(*fresh, old)) {
-    // The process that started first wins. But if our handshake with it predates `old`'s session,
-    // it may have exited since.
+    // `fresh`'s process started first, so `old`'s is told to stop. But if our handshake with
+    // `fresh` predates `old`'s session, that process may have exited, so we only close `fresh`.
     return fresh->spoke < old.up_since ? Verdict::drop_fresh : Verdict::refuse_old;
   }
   old.heir = 0;

@@ -22,7 +22,7 @@ class TwinArbiter {
               SessionTable& sessions)
       : self_(self), nodes_(nodes), limits_(limits), sessions_(sessions) {}
 
-  /// If another process with the same keys has a session, returns it and makes `fresh` wait.
+  /// If a session of another process with the same keys conflicts, returns it; `fresh` then waits.
   [[nodiscard]] LinkSession* hold(LinkSession& fresh, const PeerProven& proven, Instant now);
 
   enum class Verdict : std::uint8_t { none, drop_fresh, refuse_old, refuse_fresh };
@@ -34,8 +34,8 @@ class TwinArbiter {
   /// Returns the old sessions that did not answer a ping in time, so that newer ones replace them.
   [[nodiscard]] std::vector<std::uint64_t> overdue(Instant now) const;
 
-  /// Handles a peer's claim that this process is the younger twin; the session ends anyway. Returns
-  /// `Rejected` for a bad claim, `IdentityTaken` if we must stop, or nothing if we may redial.
+  /// Handles a peer's claim that an older process runs with our keys; the session ends anyway.
+  /// Returns `Rejected` for a bad claim, `IdentityTaken` if we must stop, or nothing to redial.
   [[nodiscard]] std::optional<LinkOutput> on_duplicate(const PeerInfo& judge,
                                                        const FrameReceived& frame, Instant now);
 
@@ -46,7 +46,7 @@ class TwinArbiter {
   const seal::NodeList& nodes_;
   const LinkLimits& limits_;
   SessionTable& sessions_;
-  std::optional<Instant> twin_met_at_;  ///< When a server first told us to stop as a duplicate.
+  std::optional<Instant> twin_met_at_;  ///< When we began to defer orders to stop as a duplicate.
 };
 
 }  // namespace hearth::link

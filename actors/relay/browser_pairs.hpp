@@ -25,10 +25,10 @@ class BrowserPairs {
  public:
   /// The bytes that a home may send to an unauthenticated browser before its account is billed.
   static constexpr std::uint64_t stranger_bytes_free = 2U << 20U;
-  /// How long an ended pair is kept, so that its home can still report a login and be billed.
+  /// How long a closed connection is remembered, so that its home can still report a login for it.
   static constexpr Millis vouch_patience{10'000};
   /// Browsers retry a request when a reused connection closes, but not when a new one does. A new
-  /// pair therefore lasts this long even if its home moves to another super-peer.
+  /// connection therefore stays open this long even if its home moves to another super-peer.
   static constexpr Millis first_request_time{5000};
   /// A connection marked for closing is closed once idle this long, as under a paused player. It is
   /// long because a slow download looks idle while the browser drains downstream buffers.
@@ -42,7 +42,8 @@ class BrowserPairs {
     AccountId account;
     std::string source;
   };
-  /// The result of a browser's login: the formerly free bytes to bill, and connections to evict.
+  /// The result of a browser's login: its so far unbilled traffic, which the account now pays for,
+  /// and the connections to close because the home has too many logged-in ones.
   struct Vouched {
     AccountId account;
     directory::UsageBytes bytes;
@@ -53,9 +54,9 @@ class BrowserPairs {
 
   /// Adds an unauthenticated connection. Returns those that the caller must close to make room.
   [[nodiscard]] std::vector<PairId> add(PairId pair, Opened opened);
-  /// Records that the home has agreed to connect for `pair`, which starts the pair's timers.
+  /// Starts the timers of a browser's connection, once the home has agreed to take it.
   void dialled(PairId pair, Instant now);
-  /// Records that `home` accepts the pair's browser. It is ignored unless the pair is that home's.
+  /// Records that a browser's connection has logged in at `home`. Ignored if it is another home's.
   [[nodiscard]] Vouched vouch(PairId pair, const NodeId& home);
   /// Returns the bytes to bill now: `metered`, less an unauthenticated browser's free bytes.
   [[nodiscard]] directory::UsageBytes charge(const PairMetered& metered);
@@ -64,15 +65,15 @@ class BrowserPairs {
 
   [[nodiscard]] bool has(PairId pair) const { return pairs_.contains(pair); }
   [[nodiscard]] bool has_listeners(const NodeId& home) const;
-  /// Makes `take_overdue` return the open connections of the home or edge `node`: at once, or, with
-  /// `spares_new`, only after each has had `first_request_time` to serve its first request.
+  /// Schedules the open connections of the home or edge `node` to close: at once, or, with
+  /// `spares_new`, once those that the home has taken have had time to serve their first request.
   void abandon(const NodeId& node, bool spares_new);
-  /// Marks a home's open pairs as released: each is to close once unused for `unused_patience`.
+  /// Marks a home's open browser connections to close once they are idle for `unused_patience`.
   void release_home(const NodeId& home);
-  /// Marks an edge's open pairs to close once unused for `unused_patience`. It skips new pairs,
-  /// which may not have reached their home yet. Returns the pairs that were not marked before.
+  /// Marks the browser connections from the gateway `edge` to close once idle. It skips new ones,
+  /// which may not have reached their home yet. Returns those that were not marked before.
   [[nodiscard]] std::vector<PairId> release_edge(const NodeId& edge, Instant now);
-  /// Returns the pairs whose scheduled closing is now due. Some may have ended already.
+  /// Returns the browser connections that are now due to be closed. Some may have ended already.
   [[nodiscard]] std::vector<PairId> take_overdue(Instant now);
 
  private:
@@ -81,7 +82,7 @@ class BrowserPairs {
     directory::UsageBytes unpaid = {};
     bool is_vouched = false;
     bool is_over = false;
-    Instant new_until{};  ///< Until then it may be serving its first request. 0 before `dialled`.
+    Instant new_until{};  ///< When the first request's grace period ends. 0 until the home answers.
     Instant used_until{};
   };
   struct Home {
@@ -98,7 +99,7 @@ class BrowserPairs {
   SourceTable strangers_;
   std::set<PairId> released_;
   std::multimap<Instant, PairId> abandoned_;  ///< Connections to close, keyed by when to do so.
-  /// The pairs that ended before their home vouched for them, with their end times, oldest first.
+  /// The connections that ended before their browser logged in, with their end times, oldest first.
   std::deque<std::pair<Instant, PairId>> ended_;
 };
 

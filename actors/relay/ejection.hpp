@@ -25,16 +25,16 @@ class Ejection {
   static constexpr Millis throttle_memory{5000};
   /// Users are sent elsewhere only if at least 1 in this many active accounts reports slowness.
   static constexpr std::size_t one_in = 4;
-  /// An ejection lasts `period_first`. One that begins within `period_most` after the end of the
-  /// previous one lasts twice as long as that did, up to `period_most`.
+  /// A slow super-peer sends its users elsewhere for `period_first`. If that recurs within
+  /// `period_most` after the previous period's end, the period doubles, up to `period_most`.
   static constexpr Millis period_first{120'000};
   static constexpr Millis period_most{1'920'000};
 
   void throttled(const AccountId& account, Instant now);
-  /// `account` owns the stream's home. Returns false, and ignores the report, during an ejection,
-  /// for a throttled account, or if `client` has reported within `report_life`.
+  /// Records a client's complaint that a stream of `account`'s home is slow. Returns false, and
+  /// ignores it, while users are sent away, for a throttled account, or for a recent repeat.
   [[nodiscard]] bool report(const NodeId& client, const AccountId& account, Instant now);
-  /// `streaming` are the accounts that have streams here. Returns whether an ejection begins.
+  /// Returns whether to start sending users elsewhere, given the accounts that have streams here.
   bool judge(std::set<AccountId> streaming, Instant now);
 
   [[nodiscard]] bool holds(Instant now) const { return now < ends_; }

@@ -11,7 +11,7 @@ namespace {
 constexpr std::uint64_t capacity_turns_per_s = 200;
 /// Caps one turn to send at the bytes that its account's rate limit allows in 1/50 s (20 ms).
 constexpr std::uint64_t account_turns_per_s = 50;
-/// Turns shrink so each waiting stream gets this many a second: a client gives up on a silent one.
+/// Turns to send shrink to give each stream about this many a second, lest its client time out.
 constexpr std::uint64_t stream_turns_per_s = 10;
 /// An idle account's token bucket is kept this long, so that reconnecting earns no fresh burst.
 constexpr Millis account_memory{1000};

@@ -56,7 +56,7 @@ class FairShares {
   void open(ConnectionId id, const Payer& payer);
   /// Removes a connection and its pending request to send. An unknown `id` is ignored.
   void close(ConnectionId id, Instant now);
-  /// Asks for one turn. Does nothing for a connection that already waits, or is not open.
+  /// Queues a connection for one turn to send. Does nothing if it is queued already, or not open.
   void want(ConnectionId id);
 
   [[nodiscard]] std::optional<Turn> next(Instant now);
@@ -80,12 +80,13 @@ class FairShares {
     std::uint64_t virtual_time = 0;
     Line new_streams;
     Line old_streams;
-    std::int64_t lead_of_new = 0;  ///< Bytes sent by new streams minus by old. If > 0, old go next.
+    /// Bytes sent by just-started streams minus by established ones. If > 0, the latter go next.
+    std::int64_t lead_of_new = 0;
     /// How long the account has been at its own rate limit since `used` last returned it.
     std::chrono::nanoseconds throttled{0};
     bool is_queued = false;    ///< The account is in `ready_` or `throttled_until_`.
-    bool is_expiring = false;  ///< The account is in `expiring_`.
-    Instant closed_at{};       ///< When one of its connections last closed.
+    bool is_expiring = false;  ///< The account is queued to be forgotten if it stays idle.
+    Instant closed_at{};       ///< When one of the account's connections last closed.
   };
   struct Stream {
     Account* account = nullptr;

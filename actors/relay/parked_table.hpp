@@ -16,13 +16,13 @@ class ParkedTable {
  public:
   ParkedTable(std::size_t per_peer, std::size_t in_all) : per_peer_(per_peer), in_all_(in_all) {}
 
-  /// Returns whether the connection may stay parked. If not, it is kept as a candidate for `allow`.
+  /// Returns whether the connection may stay open while idle. If not, it waits as a candidate.
   bool add(const NodeId& peer, ConnectionId id);
   /// Forgets a connection and frees its slot, if it has one. An unknown `id` is ignored.
   void remove(ConnectionId id);
-  /// Lets `peer` park, and returns its waiting connections that get a slot as a result.
+  /// Lets `peer` keep idle connections open. Returns its waiting ones that are now admitted.
   [[nodiscard]] std::vector<ConnectionId> allow(const NodeId& peer);
-  /// Stops `peer` from parking. The caller closes and removes the connections that are returned.
+  /// Forbids `peer` to keep idle connections. Returns those that the caller must close and remove.
   [[nodiscard]] std::vector<ConnectionId> forbid(const NodeId& peer);
 
   [[nodiscard]] std::size_t size() const { return size_; }

@@ -63,7 +63,7 @@ bool RelayMachine::is_suspended(const ClientAndHome& parties) const {
          (home != nullptr && suspended_.has(home->account));
 }
 
-/// Ends suspended streams and tunnels. Homes stay attached, so that service can resume at once.
+/// Ends the streams and tunnels of suspended accounts. Homes stay connected, to resume quickly.
 void RelayMachine::cut_suspended(Effects& out) {
   std::vector<PairId> pairs;
   for (const auto& [pair, each] : pairs_) {

@@ -42,8 +42,8 @@ class SpliceRules {
   [[nodiscard]] virtual relay::EngineCounts counts() const = 0;
 };
 
-/// MachineRules forwards the calls that all engine machines share to `Machine`. `Derived` must have
-/// a `carry_out` overload for each effect of the machine that is not a `SpliceEffect`.
+/// MachineRules passes socket events to the state machine `Machine`, and returns its effects to the
+/// forwarding loop. `Derived` needs a `carry_out` overload for each effect that the loop lacks.
 template <class Derived, class Machine>
 class MachineRules : public SpliceRules {
  public:

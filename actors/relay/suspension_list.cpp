@@ -25,7 +25,7 @@ std::vector<AccountId> SuspensionList::answered(const Result<directory::Suspende
                                                 Instant now) {
   if (!page) {
     ++failures_;
-    due_at_ = now + retry_after;  // The cursor stays valid at any other directory.
+    due_at_ = now + retry_after;  // The retry resumes at the same page, at any directory.
     return {};
   }
   arriving_.add(page.value());

@@ -19,7 +19,8 @@ class SuspensionList {
  public:
   static constexpr Millis refresh_every{5'000};
   static constexpr Millis retry_after{1'000};
-  static constexpr std::size_t ids_max = 1'000'000;  ///< At this many ids, pages are ignored.
+  /// Once this many suspended accounts and devices are stored, further pages of them are ignored.
+  static constexpr std::size_t ids_max = 1'000'000;
 
   [[nodiscard]] std::optional<directory::ListSuspended> due(Instant now);
   /// Takes one page. After the last page, returns the accounts that are no longer suspended.
@@ -42,7 +43,7 @@ class SuspensionList {
   Ids current_;
   Ids arriving_;  ///< The ids from the pages of the unfinished fetch.
   AccountId after_;
-  Instant due_at_ = {};  ///< `Instant::max()` while a request is under way.
+  Instant due_at_ = {};  ///< When to request the next page. `max()` while one is awaited.
   std::size_t failures_ = 0;
 };
 

@@ -27,8 +27,7 @@ using ReachabilityPort = std::function<void(const home::Reachability&)>;
 /// Called on the home's actor for each request to browse, search or show items. Must not block.
 using BrowsePort = std::function<void()>;
 
-/// Like `home_actor`, but the actor also reports to its node whether the home can be reached, and
-/// when it is browsed.
+/// Returns a home's actor that also reports whether the home is reachable, and when it is browsed.
 [[nodiscard]] NodeActor watched_home_actor(
     const Membership& member, HomeSettings settings, const WallClock& clock,
     MachineDoor<home::HomeCommand> door, ReachabilityPort report, BrowsePort browsed = [] {});

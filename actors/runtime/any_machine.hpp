@@ -116,7 +116,7 @@ class MachineAdapter final : public AnyMachine {
     std::vector<Command> commands_;
   };
 
-  // It stays out of line, because each `step` would otherwise compile a copy of it.
+  // Type-erases the commands in `effects`. Not inlined, or each `step` would compile a copy.
   [[nodiscard, gnu::noinline]] AnyEffects erased(Effects<Command> effects) const {
     CommonEffects& common = effects;
     AnyEffects any{std::move(common), {}};

@@ -20,13 +20,13 @@ class Lateness {
   static constexpr Millis late_after{2000};
   /// The least time that a peer stays marked as slow, so that traffic does not flap to and from it.
   static constexpr Millis late_for{20'000};
-  /// `late_for` doubles, up to this limit, each time a peer is late again soon after recovering.
+  /// The time that a peer stays marked as slow doubles with each quick relapse, up to this limit.
   static constexpr Millis late_for_most{640'000};
 
   void observe(const NodeId& peer, Millis took, Instant now);
   /// Stops comparing the answer times of `peer` with the others'. Its best time is remembered.
   void lose(const NodeId& peer) { present_.erase(peer); }
-  /// Marks `peer` as late, when the caller has found that out by other means.
+  /// Marks `peer` as slow for a while, when the caller has found that out by other means.
   void find_late(const NodeId& peer, Instant now);
 
   /// Whether `took` is too long for an exchange of `round_trips` round trips with this peer.

@@ -29,7 +29,7 @@ class RedialPace {
     }
   }
 
-  /// Has the link spread out reconnects to servers of `role`, but only while enough are connected.
+  /// Has reconnects to servers of `role` randomly delayed, but only while enough are connected.
   void review(Role role, bool has_enough, std::vector<LinkOrder>& orders) {
     const auto spread = has_enough ? spread_ : Millis{0};
     if (std::exchange(told_[role], spread) != spread) {
@@ -39,7 +39,7 @@ class RedialPace {
 
  private:
   Millis spread_{0};
-  std::map<Role, Millis> told_;  ///< The redial window last sent to the link, for each role.
+  std::map<Role, Millis> told_;  ///< The longest random reconnect delay last ordered, by role.
 };
 
 }  // namespace hearth

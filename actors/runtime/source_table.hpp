@@ -15,22 +15,21 @@ class SourceTable {
  public:
   using Id = std::uint64_t;
 
-  /// Precondition: `id` is not in the table.
+  /// Counts the connection `id`, which must not be counted yet, under its remote address.
   void add(Id id, const std::string& source);
-  /// Does nothing for an id that is not in the table.
-  void remove(Id id);
+  void remove(Id id);  ///< Ignores an unknown connection.
 
   [[nodiscard]] std::size_t size() const { return source_by_id_.size(); }
   [[nodiscard]] std::size_t count_of(const std::string& source) const;
-  /// Precondition: the source has a connection.
+  /// Returns the oldest connection from the address `source`, which must have one.
   [[nodiscard]] Id oldest_of(const std::string& source) const;
-  /// The source with the most connections, or among equals the one with the oldest.
+  /// Returns the address with the most connections, or among equals the one with the oldest.
   /// Precondition: the table is not empty.
   [[nodiscard]] const std::string& heaviest() const;
   [[nodiscard]] Id victim() const { return oldest_of(heaviest()); }
 
  private:
-  using Rank = std::pair<std::ptrdiff_t, Id>;  ///< A source's sort key: -connections, oldest id.
+  using Rank = std::pair<std::ptrdiff_t, Id>;  ///< Sorts addresses: -connections, oldest id.
   [[nodiscard]] static Rank rank_of(const std::set<Id>& ids);
 
   std::map<Id, std::string> source_by_id_;

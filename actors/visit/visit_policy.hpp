@@ -43,7 +43,7 @@ enum class EndReason : std::uint8_t { command, expired, revoked, network_changed
 /// not pass to the next holder of a DHCP lease, or to the same IP address in another LAN.
 class VisitPolicy {
  public:
-  /// The visit serves `homes` for `length`, or until a share that gives access to one expires.
+  /// Starts a temporary media server for `homes`. It ends after `length`, or when a share expires.
   VisitPolicy(Moment now, Millis length, Network network,
               const std::vector<client::HomeView>& homes);
 
