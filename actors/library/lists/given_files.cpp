@@ -23,8 +23,8 @@ namespace {
 constexpr std::size_t arrivals_max = 100'000;
 constexpr std::uint32_t episodes_in_file_max = 8;
 
-/// Returns hashes, one of which another file must share to replace `entry`: of a film's database
-/// ids (such as IMDb), of each episode's series, season and number, or of a song's tags.
+/// Returns hashes of a film's database ids (such as IMDb), of each episode's series, season and
+/// number, or of a song's tags. Another file must share one of them to replace `entry`.
 std::vector<std::uint64_t> identities_of(const StoredEntry& entry, const Work& work) {
   std::vector<std::uint64_t> identities;
   if (work.name == 0) {
@@ -34,7 +34,7 @@ std::vector<std::uint64_t> identities_of(const StoredEntry& entry, const Work& w
     identities.push_back(stable_hash(work.name, std::max(entry.disc, 1U)));
   } else if (work.season == 0) {
     const auto keys = lookup_keys(work);
-    identities.assign(keys.begin() + 1, keys.end());  // Skips the key of title and year.
+    identities.assign(keys.begin() + 1, keys.end());  // Skips the title-and-year key.
     std::erase(identities, 0);
   } else if (work.last != 0) {
     for (std::uint32_t at = 0; at <= std::min(work.last - work.first, episodes_in_file_max); ++at) {
@@ -57,8 +57,7 @@ bool is_rival(const LinkReach& reach, const GivenFile& content) {
 }
 
 /// Whether the shared file has moved to another folder or become, say, another episode, so that a
-/// new file in its old place is no better copy of it. `given` can be stale, as only the records of
-/// served files are refreshed.
+/// new file in its old place is no better copy of it. The stored record `given` may predate that.
 bool has_left_its_key(const GivenFile& given, const CatalogueStore& store, std::uint64_t salt) {
   std::vector<Slot> copies;
   for (const auto slot : store.slots()) {
@@ -303,8 +302,7 @@ void Arrivals::index(const CatalogueStore& store, std::uint64_t salt) {
   by_key_.erase(0);  // Zero means that a key is unknown.
 }
 
-/// Whether the content hash is new to the library: just one file, present or removed, has had it.
-/// Zero, an unknown hash, passes too.
+/// Whether just one file, present or removed, has had this content hash. Zero (unknown) passes too.
 bool Arrivals::is_first_of(std::uint64_t content, const CatalogueStore& store) {
   if (!counts_) {
     counts_.emplace();

@@ -29,8 +29,8 @@ namespace hearth::home {
   return one.sound == other.sound && proof_of(one) != 0 && proof_of(one) == proof_of(other);
 }
 
-/// Whether a share link's sorted `rows` cover `content`: a row has its fingerprint, or has its id
-/// and either the same audio or picture data or no hashes (the first release stored none).
+/// Whether a share link's sorted file records cover `content`: one has its fingerprint, or has its
+/// id and either the same audio or picture data or no hashes (the first release stored none).
 [[nodiscard]] bool holds(const std::vector<GivenFile>& rows, const GivenFile& content);
 /// Adds or updates `rows` in a share link's allowed files. If the list overflows, it drops others.
 void add_rows(const std::vector<GivenFile>& rows, LinkReach& reach);
@@ -63,13 +63,14 @@ void give_files(const CatalogueStore& store, const std::vector<Slot>& files, std
 /// other content. Call `note` during the scan, and the other methods after it, on a fixed store.
 class Arrivals {
  public:
-  /// Records the file that `event` adds, changes or removes. Call it before `store` is updated.
+  /// Notes any content that `event` adds, overwrites or removes. Call it before `store` is updated.
   void note(const CatalogueEvent& event, const CatalogueStore& store);
 
-  /// Lets a share link serve the arrived files that are better copies of those in `reach`, or are
-  /// its songs after being both moved and retagged.
+  /// Adds to a share link's allowed files (`reach`) the scan's new files that are better copies of
+  /// them, or that are its songs after being both moved and retagged.
   void admit(const CatalogueStore& store, std::uint64_t salt, LinkReach& reach);
-  /// Returns the arrived files with the fingerprint or audio hash in `mark`. Call `admit` first.
+  /// Returns the scan's new files with the fingerprint or audio hash in `mark`. Call it after
+  /// `admit`, which builds the lookup table.
   [[nodiscard]] std::vector<Slot> with_content(const ContentMark& mark) const;
   [[nodiscard]] bool has_departed(std::uint64_t fingerprint) const {
     return departed_.contains(fingerprint);
@@ -88,7 +89,7 @@ class Arrivals {
 
   std::vector<Arrival> noted_;
   std::unordered_set<std::uint64_t> departed_;  ///< Hashes of removed or replaced content.
-  /// The scan's new files, by each of their content hashes and each `GivenFile::successor_key`.
+  /// The scan's new files, by their content hashes and by the keys that identify better copies.
   std::unordered_multimap<std::uint64_t, Arrival> by_key_;
   /// For each content hash in `by_key_`, how many files have it. It is counted on first use.
   std::optional<std::unordered_map<std::uint64_t, std::size_t>> counts_;

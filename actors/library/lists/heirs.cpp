@@ -110,7 +110,7 @@ CatalogueEntry awaited_episodes(const FormerFile& former, const Work& whole, con
   item.details.film.episode = rest.first;
   item.details.film.last_episode = rest.last == rest.first ? 0 : rest.last;
   item.duration_ms = item.duration_ms / episode_count(whole) * episode_count(rest);
-  item.size = entry.fingerprint = entry.disk.key = 0;  // No file has its bytes.
+  item.size = entry.fingerprint = entry.disk.key = 0;  // A placeholder has no file content.
   return entry;
 }
 
@@ -146,7 +146,7 @@ std::optional<FoundSuccession> succession_of_work(const LibraryItems& items,
   if (is_recut) {
     cards = recut_in_place(items, former, work);
   }
-  // A file that still has to be probed again may turn out to be another work.
+  // Drop candidates whose metadata is incomplete: a new probe may identify them as another video.
   std::erase_if(cards, [&](const FilmCard& card) {
     return !film_facts(items.store().at(card.front().front())).keys.is_complete;
   });
@@ -279,7 +279,7 @@ std::optional<FoundSuccession> find_succession(const LibraryItems& items,
   if (slot == no_slot) {
     return std::nullopt;
   }
-  // An imported video has no role, so `VideoRole::none` is accepted too.
+  // Accepts films, episodes and imported videos, which have the role `none`.
   if (store.at(slot).kind == ItemKind::video &&
       film_facts(store.at(slot)).role <= VideoRole::episode) {
     return succession_of_video(items, {store, slot}, is_thorough);
@@ -307,7 +307,8 @@ Succession present_heirs(const LibraryItems& items, const ItemId& former) {
   auto joined = *first;
   joined.heirs.clear();
   std::set<ItemId> reached;
-  // Each file to visit carries the revision at which it took over. Only later records apply to it.
+  // A depth-first walk of the replacements. Each file is paired with the revision at which it
+  // replaced its predecessor, and only later replacements of that file are followed.
   for (std::vector<std::pair<Heir, std::uint64_t>> waiting{{{former}, 0}}; !waiting.empty();) {
     const auto [heir, since] = waiting.back();
     waiting.pop_back();

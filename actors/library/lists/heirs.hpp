@@ -14,7 +14,7 @@ namespace hearth::home {
 
 /// The files found to replace a lost one. At least one is a real file, not just a placeholder.
 struct FoundSuccession : Succession {
-  /// Placeholders for the heirs that have no file yet: episodes that are still to arrive.
+  /// Placeholders for those episodes of a lost multi-episode file that have no new file yet.
   std::vector<CatalogueEntry> awaited = {};
 };
 
@@ -29,15 +29,15 @@ using Successions = std::map<ItemId, Succession>;
                                                              const CatalogueStore* known,
                                                              const ItemId& former,
                                                              bool is_thorough);
-/// A cheap filter: false if the new or changed file `changed` cannot replace the video `former`.
+/// A cheap pre-check of whether the new or changed file `changed` may replace the video `former`.
 [[nodiscard]] bool may_succeed(const StoredEntry& former, const StoredEntry& changed);
 
 /// Follows the recorded replacements of the item `former` to the items that the caller sees now.
 /// The result's `heirs` is empty if there are none, or if the caller still sees `former`.
 [[nodiscard]] Succession present_heirs(const LibraryItems& items, const ItemId& former);
 
-/// Returns `entries` with each replaced file exchanged for its heirs, and each with its index in
-/// `entries`. Adjacent entries that were merged into one file become one entry.
+/// Returns `entries` with each lost file exchanged for its replacements, each paired with its index
+/// in `entries`. Adjacent entries that were merged into one file become one entry.
 [[nodiscard]] std::vector<std::pair<ItemId, std::size_t>> with_heirs(
     const std::vector<ItemId>& entries, const Successions& successions);
 

@@ -22,7 +22,7 @@ namespace hearth::home {
 
 namespace {
 
-/// An upper bound on the encoded size of one `HistoryStep`.
+/// An upper bound on the encoded size of one history entry in a reply.
 constexpr std::size_t history_step_bytes = 256;
 
 /// When each item was last played, in Unix milliseconds. It orders the list of things to continue.

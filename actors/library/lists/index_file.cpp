@@ -37,7 +37,8 @@ Result<void> IndexFile::recover(const storage::LogReader& disk, CatalogueLog& lo
       index.sort_searched_lists(catalogue);
       return {};
     }
-    static_cast<void>(port_.write());  // Discards the file, which could later match a diverged log.
+    // Opening the unusable index file for writing discards it, or it might match a diverged log.
+    static_cast<void>(port_.write());
   }
   saved_ = {};
   index = {};

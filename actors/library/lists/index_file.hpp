@@ -29,8 +29,8 @@ class IndexFile {
  public:
   explicit IndexFile(IndexPort port) : port_(std::move(port)) {}
 
-  /// Fills the empty `catalogue` and `index` from the file. If that is unusable, fills them from
-  /// the log and saves a new file. Errors: those of `CatalogueLog::recover`.
+  /// Fills the empty `catalogue` and `index` from the index file. If that is unusable, fills them
+  /// from the log and tries to save a new file. Errors: those of `CatalogueLog::recover`.
   [[nodiscard]] Result<void> recover(const storage::LogReader& disk, CatalogueLog& log,
                                      CatalogueMachine& catalogue, CatalogueIndex& index,
                                      const PersonalPart& personal = {});

@@ -128,7 +128,7 @@ void ItemDescriber::describe_file(Slot slot, Item& item) {
     music_.describe_track(slot, with_paths_, item);
   }
   item.details.film.keys = {};
-  if (!with_paths_) {  // An export keeps a film's files apart, so that an import can match each.
+  if (!with_paths_) {  // An export lists a film's files apart, so an import can match each.
     describe_whole_film(items_, slot, item);
   }
 }
@@ -140,7 +140,7 @@ void ItemDescriber::describe_group(Slot slot, Item& item) {
   item.context.picture = id_or_zero(group.picture);
   if (group.collection == Collection::album) {
     music_.describe_album(slot, item);
-    if (!with_paths_) {  // An export lists each play only once, on its track.
+    if (!with_paths_) {  // Not in an export, which has each play only once, on its track.
       add_plays_of_tracks(items_, slot, item.context.marks);
     }
   } else if (group.collection == Collection::artist) {

@@ -11,8 +11,8 @@ namespace hearth::home {
 /// ItemDescriber builds the items of one reply, with the caller's ratings, covers and child counts.
 class ItemDescriber {
  public:
-  /// `with_paths` is for exports: `ItemContext::file_name` is the file's path, and ratings in tags,
-  /// an album's plays and a film's files are not merged in.
+  /// `with_paths` is for exports: items carry their file's path instead of its name, and are not
+  /// merged with the ratings in tags, the plays of an album's tracks or a film's other files.
   explicit ItemDescriber(const LibraryItems& items, bool with_paths = false)
       : items_(items), with_paths_(with_paths), films_(items) {}
 

@@ -31,8 +31,8 @@ class LibraryItems {
   /// Finds the record of a deleted or imported item that has no file, if the caller may see it.
   [[nodiscard]] std::optional<Ref> find_missing(const ItemId& id) const;
   /// Returns the media files among `ids` that the caller may see, in order and with repeats. An
-  /// inaccessible film or episode is replaced by an accessible version. With `with_missing`, a
-  /// deleted item is returned as missing instead.
+  /// inaccessible film or episode is replaced by an accessible version, if there is one. With
+  /// `with_missing`, a deleted item is returned as missing instead.
   [[nodiscard]] Refs files_among(const std::vector<ItemId>& ids, bool with_missing = false) const;
 
   [[nodiscard]] bool is_media(Ref ref) const {
@@ -65,7 +65,6 @@ struct ListChoice {
   /// Whether a folder is sorted by track number. Without a value, the folder's content decides.
   std::optional<bool> by_track = {};
   Missing missing = Missing::hidden;
-  // The remaining fields are copied from `ListOptions`.
   ItemId subject = {};
   bool only_music = false;
   bool only_photo_folders = false;

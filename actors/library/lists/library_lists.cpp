@@ -67,7 +67,7 @@ ListSource folder_source(const LibraryItems& items, const ItemId& folder, bool b
   auto source = items.index().entries(store, [&store, folder](Slot slot) {
     return store.at(slot).parent == folder && !store.at(slot).is_playlist();
   });
-  // A folder lists all its files, including the versions and parts that other lists hide.
+  // A folder also lists the alternative versions and later parts of films, which other lists hide.
   source.contains = [&store, &index = items.index(), folder, listed = source.contains](Ref ref) {
     return listed(ref) || (index.has(ref) && index.cards().hides(ref.slot()) &&
                            store.at(ref.slot()).parent == folder);
@@ -354,8 +354,8 @@ bool is_personal(Ref container) {
            (view >= View::mix && view != View::episodes)));
 }
 
-/// Returns whether the list includes deleted items. A request for them is reduced to `hidden` where
-/// it makes no difference, so that both forms of the request share one cache entry.
+/// Returns where deleted items are listed. For most built-in views, a request to show them makes no
+/// difference and is reduced to `hidden`, so that both forms of the request share one cache entry.
 Missing missing_in(const LibraryItems& items, const ListChoice& choice) {
   const auto container = choice.container;
   const bool shows_none = container.table() == Ref::Table::views &&

@@ -87,8 +87,8 @@ Grant with_known_reach(Grant link, const LibraryItems& items) {
   }
   link.reach.is_series = items.groups().at(ref->slot()).collection == Collection::series;
   std::erase_if(files, [&](Slot file) {
-    // Drop the files that were added after the link was made. A new episode may inherit
-    // `added_at_ms` from one of the same name, so a video's folder is checked too.
+    // Drop the files that were added after the link was made. A new episode may inherit the date
+    // added from one of the same name, so the date of a video's folder is checked too.
     const auto& entry = store.at(file);
     const bool is_in_new_folder = entry.kind == ItemKind::video &&
                                   folder_for_link(store, file).added_at_ms > link.created_at_ms;
@@ -96,7 +96,7 @@ Grant with_known_reach(Grant link, const LibraryItems& items) {
   });
   give_folders(files, store, link);
   sample_contents(files, store, link);
-  // An empty sample would match any content, so it gets a zero entry, which matches nothing.
+  // A share link without content hashes would match any file. A zero hash matches none.
   link.contents.resize(std::max<std::size_t>(link.contents.size(), 1));
   return link;
 }
@@ -279,7 +279,7 @@ void give_first_files(Ref ref, const LinkUpdates& with, Grant& link) {
   give_files(store, files, with.salt, true, link.reach);
 }
 
-/// Fills a share link's `reach.files` once. Releases before 0.7 stored only a content sample.
+/// Fills a share link's list of allowed files once. Releases before 0.7 stored only a few hashes.
 Grant with_known_files(Grant link, const LinkUpdates& with) {
   if (link.reach.has_files) {
     return link;
@@ -405,7 +405,8 @@ Grant LinkUpdates::edited(Grant link, const std::vector<ItemId>& before) const {
 Grant LinkUpdates::followed(Grant link, Arrivals* arrivals) const {
   const auto& store = items.store();
   link = with_known_reach(std::move(link), items);
-  // Restoring a backup lowers the revisions. Without this cap, later changes would seem approved.
+  // The share link stores the revisions of its owner's data up to which the owner has approved it.
+  // Restoring a backup lowers the revisions, so without this cap later changes would seem approved.
   link.reach.personal_revision =
       std::min(link.reach.personal_revision, items.view().personal().revision());
   link.reach.files_revision =
@@ -438,7 +439,7 @@ Grant LinkUpdates::followed(Grant link, Arrivals* arrivals) const {
     describe_item(*ref, files, items, link);
   }
   if (arrivals != nullptr && is_closed(*ref, items)) {
-    // Update `reach.files` for moved or retagged files, except for those on a missing drive.
+    // Refresh the share link's records of moved or retagged files, unless their drive is missing.
     auto shown = files_shown(*ref, link, items);
     std::erase_if(shown, [&store](Slot file) { return store.is_unavailable(file); });
     std::erase_if(link.reach.files, [&store](const GivenFile& each) {
@@ -472,7 +473,7 @@ LinkDoubts doubts_about(const Grant& stored, const LibraryItems& items) {
       std::erase_if(all, [&shown](Slot file) { return std::ranges::binary_search(shown, file); });
       return all;
     };
-    // A new cover alone is not worth asking the owner, but is approved together with other files.
+    // List the files that await the link owner's approval. New covers count only if other files do.
     files.withheld = withheld(!withheld(false).empty());
     const auto& data = ref->is_entry() ? items.view().followed_files() : items.view().personal();
     doubts.is_untraced =

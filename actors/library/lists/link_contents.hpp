@@ -33,16 +33,16 @@ struct LinkedFiles {
 struct LinkUpdates {
   const LibraryItems& items;
   const CatalogueStore& known;  ///< The last known metadata of deleted items.
-  /// Is hashed into the keys by which better copies of shared files are recognised. A restore
-  /// changes it, so that no rescanned file passes for a better copy.
+  /// A salt for the hashes by which better copies of shared files are recognised. Restoring a
+  /// backup changes it, so that no rescanned file passes for a better copy.
   std::uint64_t salt = 0;
 
   /// Returns the share link after its owner has approved all that the shared item holds now.
   [[nodiscard]] Grant approved(Grant link) const;
   /// Returns the share link after an edit of the shared playlist, which had the entries `before`.
   [[nodiscard]] Grant edited(Grant link, const std::vector<ItemId>& before) const;
-  /// Updates the share link to track its item through edits, renames and better copies. It survives
-  /// while the item is gone. `arrivals` has a finished scan's new files, and is otherwise null.
+  /// Updates the share link to track its item through edits, renames and better copies. The link is
+  /// kept while the item is gone. `arrivals` has a finished scan's new files, or else is null.
   [[nodiscard]] Grant followed(Grant link, Arrivals* arrivals) const;
 };
 

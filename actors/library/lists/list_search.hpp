@@ -28,7 +28,7 @@ class ListSearch {
   /// Returns the best matches first, and ties in the order of the list. If no member and no other
   /// file or folder in the caller's scope matches, it returns the members that match fuzzily.
   [[nodiscard]] Refs ranked() const;
-  /// Returns the relevance of `ref`, one of the `count` results of `ranked`. Lower sorts first.
+  /// Returns the relevance of `ref`, one of `count` search results. Lower sorts first.
   [[nodiscard]] std::uint8_t place(Ref ref, std::size_t count) const;
 
  private:

@@ -13,7 +13,7 @@ namespace hearth::home {
 
 namespace {
 
-/// Returns an item's sort value in the list `view`, highest first. Zero means that it is not in it.
+/// Returns an item's sort value in the list `view`, highest first, or zero if it is not listed.
 std::int64_t mark_rank(View view, const PersonalMarks& marks) {
   switch (view) {
     case View::favourites:
@@ -37,7 +37,7 @@ std::optional<Ref> find_marked(const LibraryItems& items, const ItemId& id, View
   return is_listed ? gone : items.find(id);
 }
 
-/// Whether `ref` is a live item that a list such as favourites may hold. It may be a freed slot.
+/// Whether a list such as favourites may hold `ref`, which may refer to an item that is now gone.
 bool is_markable(const LibraryItems& items, Ref ref, View view, Missing missing) {
   switch (ref.table()) {
     case Ref::Table::entries: return items.index().has(ref) && listed_for_marks(items, ref) == ref;
@@ -61,7 +61,7 @@ ListSource marks_source(const LibraryItems& items, View view, Missing missing) {
     for (const auto& [id, marks] : items.view().personal().marks()) {
       const auto ref =
           mark_rank(view, marks) == 0 ? std::nullopt : find_marked(items, id, view, missing);
-      // Skip the marks under an album's former id. They are about to move to its current id.
+      // Skip favourites and ratings under an album's former id: they will move to its current id.
       if (ref &&
           (!ref->is_group() || groups.at(ref->slot()).id == id || groups.find(id) == no_slot)) {
         refs.push_back(listed_for_marks(items, *ref));

@@ -69,7 +69,7 @@ OpenList open_music_list(const LibraryItems& items, const ListChoice& choice) {
   };
   list.name.append(" music");
   list.cached = items.index().lists().containers.get(list.name);
-  // Every play invalidates this cached list, so it copies the order of `whole` instead of sorting.
+  // The music-only list copies the unfiltered list's order, as re-sorting after each play is slow.
   list.source.prepare = [whole, cached = list.cached,
                          music = list.source.candidates](WorkBudget& budget) {
     const bool is_ready = whole.advance(budget);

@@ -11,7 +11,7 @@ namespace hearth::home {
 /// Whether to filter out non-music. `only_music` affects built-in views except root, mix and top.
 [[nodiscard]] bool asks_for_music(const ListChoice& choice);
 
-/// The music among the members of the chosen list, in the same order.
+/// Opens the list that `choice` describes, reduced to its music and in the same order.
 [[nodiscard]] OpenList open_music_list(const LibraryItems& items, const ListChoice& choice);
 
 }  // namespace hearth::home

@@ -16,7 +16,7 @@ namespace hearth::home {
 [[nodiscard]] ListSource tracks_source(const LibraryItems& items, bool with_audiobooks,
                                        const ItemId& genre_id);
 /// Lists the artist's own albums, then guest appearances, then albums with other credits such as
-/// composer. Each section is in the order of first release.
+/// composer. Each section is in the order of first release, with untitled albums last.
 [[nodiscard]] ListSource artist_albums_source(const LibraryItems& items,
                                               const LibraryGroup& artist);
 

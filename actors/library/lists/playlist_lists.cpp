@@ -208,7 +208,7 @@ PlaylistFacts playlist_facts(const LibraryItems& items, Ref playlist, const Refs
     // The rules in a file may exceed the size limit of an answer.
     facts.rules = query->rules.size() <= playlist_rules_bytes_max ? query->rules : "{}";
     facts.comment = comment.size() <= playlist_comment_bytes_max ? std::move(comment) : "";
-    // The problem's text reveals which playlists the author has.
+    // The error text about faulty smart rules can reveal which playlists their author has.
     if (items.view().scope().is_all() || query->author() == items.view().account()) {
       facts.problem = std::move(problem);
     }
@@ -246,7 +246,8 @@ PlaylistFacts playlist_facts(const LibraryItems& items, Ref playlist, const Refs
 }
 
 void add_rule_problems(const LibraryItems& items, ScanShown& scan) {
-  if (scan.progress.state != ScanState::idle) {  // A scan may yet find what the rules name.
+  // Faulty smart playlists are not reported during a scan, which may yet find what they refer to.
+  if (scan.progress.state != ScanState::idle) {
     return;
   }
   const auto& store = items.store();
@@ -267,7 +268,7 @@ void add_rule_problems(const LibraryItems& items, ScanShown& scan) {
 }
 
 void count_playlist_files(const LibraryItems& items, ScanShown& scan) {
-  if (scan.progress.state != ScanState::idle) {  // Too slow for each poll of a running scan.
+  if (scan.progress.state != ScanState::idle) {  // Counting on each poll of a scan is too slow.
     return;
   }
   const auto listed = listed_playlist_files(items).size();

@@ -1,6 +1,5 @@
 #pragma once
-// The playlists that a caller sees: their own, those that family members share, and playlist files.
-// Any of them may be a smart playlist.
+// The plain and smart playlists that a caller sees: their own, the family's and playlist files.
 
 #include "actors/library/entries/work_budget.hpp"
 #include "actors/library/lists/library_lists.hpp"
@@ -17,7 +16,7 @@ namespace hearth::home {
 [[nodiscard]] bool is_smart_file(const CatalogueStore& store, const StoredEntry& playlist);
 
 /// Returns a file's path starting at its media folder or shared folder. Smart rules and imports
-/// compare this path, so that nobody can probe for the names of folders above their scope.
+/// compare this path, so that a user cannot probe for the names of folders that they may not see.
 [[nodiscard]] std::string path_in_scope(const LibraryView& view, Slot file);
 
 [[nodiscard]] ListSource playlists_source(const LibraryItems& items, Missing missing);

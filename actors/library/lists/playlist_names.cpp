@@ -31,7 +31,7 @@ std::string path_for_author(const LibraryView& author, Slot file) {
                           : '/' + path_in_scope(author, file));
 }
 
-/// Makes a path in a smart rule absolute, from the folder of the playlist file `from`, or else "/".
+/// Resolves a smart rule's path against the folder of the playlist file `from`, or else "/".
 std::string path_named_by(const LibraryView& author, const SmartQuery& from, std::string path) {
   std::ranges::replace(path, '\\', '/');
   const auto file = author.store().find(from.id);

@@ -43,7 +43,8 @@ class PlaylistNames {
     Slot file = no_slot;
   };
 
-  std::multimap<std::string, Named> by_name_;  ///< By id, and by name without case and accents.
+  /// All playlists, each under its id and under its name with case and accents removed.
+  std::multimap<std::string, Named> by_name_;
 };
 
 }  // namespace hearth::home

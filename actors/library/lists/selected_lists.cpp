@@ -131,8 +131,8 @@ KeyOf order_keys(const LibraryItems& items, const std::vector<SelectionKey>& ord
   };
 }
 
-/// Each source list is sorted by `sort`. The lists are concatenated, reversed if `is_reversed`, and
-/// then stably sorted by `key`. A reversal therefore also reverses ties.
+/// How a selection is ordered: each source list is sorted by `sort`, then the lists are joined,
+/// reversed if `is_reversed` (ties too), and stably sorted by `key`.
 struct SelectedOrder {
   std::vector<SortKey> sort = {};
   bool is_reversed = false;
@@ -254,7 +254,7 @@ OpenList open_selected_list(const LibraryItems& items, const ListChoice& choice)
   const auto account = to_text(items.view().account());
   bool is_personal = reads_marks(choice) || !wanted.ids.empty();
   auto name = to_text(items.id(choice.container)) + selection_name(wanted, choice.filter);
-  // The ids may name playlists, whose slots shift, so the cache key must change with the playlists.
+  // The ids may name playlists, which are cached by index, so the key must change with playlists.
   if (!wanted.ids.empty()) {
     name += playlist_stamp(items, ref_of_view(View::playlists), Missing::hidden);
   }

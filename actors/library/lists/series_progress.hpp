@@ -1,5 +1,4 @@
 #pragma once
-// The order in which episodes are watched, and how far one caller has come.
 
 #include "actors/library/lists/library_items.hpp"
 

@@ -18,7 +18,7 @@ constexpr std::size_t smart_depth_max = 32;
 constexpr Millis smart_grace{2000};
 constexpr Slot smart_small_library = 2000;
 
-/// Returns a hash that changes with the playlists and marks of any account.
+/// Returns a hash that changes with any account's playlists, favourites, ratings and play counts.
 std::uint64_t revision_of_accounts(const LibraryView& view) {
   std::uint64_t revision = 0;
   for (const auto& [account, data] : view.accounts()) {
@@ -41,7 +41,7 @@ bool is_same_hour(WallTime one, WallTime other) {
          std::chrono::floor<std::chrono::hours>(other);
 }
 
-/// Marks the songs of a plain playlist, for "in playlist" rules to test. `songs` is left empty.
+/// Returns the membership bitmap of a plain playlist for "in playlist" rules, without a song list.
 SmartResult result_of_entries(const LibraryItems& author, const SmartQuery& query,
                               WorkBudget& budget) {
   Refs entries;
@@ -63,9 +63,10 @@ SmartResult result_of_entries(const LibraryItems& author, const SmartQuery& quer
 
 /// The other playlists that a smart playlist's "in playlist" rules refer to.
 struct SmartLists::Links {
-  std::vector<std::vector<std::shared_ptr<List>>> named;  ///< The playlists each rule matches.
-  std::size_t depth = 0;                                  ///< The longest chain of references.
-  bool is_circular = false;                               ///< Rules loop or nest too deeply.
+  /// For each rule, the playlists that it names.
+  std::vector<std::vector<std::shared_ptr<List>>> named;
+  std::size_t depth = 0;     ///< How deeply references from playlist to playlist are nested.
+  bool is_circular = false;  ///< Playlists refer to each other in a cycle, or nest too deeply.
   /// Set if a referenced playlist is by someone other than the author or the home's owner. No
   /// revision tracks which folders they may see, so references are resolved anew for each answer.
   bool has_other_authors = false;
@@ -222,8 +223,8 @@ const PlaylistNames& SmartLists::names(const LibraryView& reader) {
   return *names_;
 }
 
-/// Returns the index of the folders in `scope`. It moves a guest's index into the first two places
-/// of the LRU list, where it is safe from eviction.
+/// Returns the index of the folders in `scope`. The index of a restricted scope is moved into the
+/// first two places of the LRU list, where it is safe from eviction.
 ScopeIndex& SmartLists::index_of(const LibraryScope& scope) {
   if (scope.is_all()) {
     return whole_;

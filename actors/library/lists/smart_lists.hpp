@@ -15,10 +15,9 @@
 
 namespace hearth::home {
 
-/// SmartLists caches the results of all smart playlists. Each is evaluated in its author's library,
-/// in steps (`advance`), and a reader sees only those of its songs that they may access. A playlist
-/// file has one result per reader, because it reads the reader's ratings and plays. A result is
-/// kept until something changes that its rules read.
+/// SmartLists caches the results of smart playlists. Each is evaluated in its author's library, in
+/// steps (`advance`), and again after a change of what its rules read. A playlist file has one
+/// result per reader, because it uses the reader's ratings and plays.
 class SmartLists {
  public:
   struct Facts {

@@ -159,7 +159,8 @@ const std::vector<std::string>& SmartPass::folded(std::size_t field, const Smart
 /// Adds a matching song to the heap `first_`, which keeps the lowest sort keys. Paths break ties.
 void SmartPass::offer(const SmartSong& song, const ListSource& source) {
   ++matches_;
-  result_.members[song.slot] = share_of(0) == SIZE_MAX;  // With a limit, it is decided later.
+  // If the playlist has a size limit, membership is decided after sorting.
+  result_.members[song.slot] = share_of(0) == SIZE_MAX;
   std::string key;
   for (const auto& [field, is_descending] : rules_.sort) {
     auto bytes = song.key(field);

@@ -18,7 +18,7 @@ namespace hearth::home {
 
 struct SmartResult {
   std::vector<ItemId> songs;  ///< The first `playlist_items_max` songs, in order.
-  std::vector<bool> members;  ///< By slot, whether a song is a member, even one beyond `songs`.
+  std::vector<bool> members;  ///< By catalogue index: is the song in the playlist? Not truncated.
 
   [[nodiscard]] bool has(Slot slot) const { return slot < members.size() && members[slot]; }
 };
@@ -43,7 +43,7 @@ class SmartPass {
     Slot slot = no_slot;
     std::string text;
     std::string names;
-    std::vector<std::string> values;  ///< `fold_letters` of `text`, then of each value in it.
+    std::vector<std::string> values;  ///< The folded text, then each value of a multi-valued tag.
   };
 
   struct Candidate {
@@ -67,7 +67,7 @@ class SmartPass {
   Slot next_ = 0;
   bool has_read_all_ = false;
   std::size_t matches_ = 0;
-  std::vector<Candidate> first_;  ///< A max-heap of the `kept_max_` songs that sort first.
+  std::vector<Candidate> first_;  ///< A max-heap of up to `kept_max_` songs that sort first.
   std::vector<FoldedField> folded_;
   std::map<ItemId, SmartTotals> groups_;
   SmartResult result_;

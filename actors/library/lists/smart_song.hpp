@@ -11,7 +11,6 @@
 
 namespace hearth::home {
 
-/// The ratings, plays, dates and totals that smart rules read of one song, album or artist.
 struct SmartTotals {
   PersonalMarks marks = {};
   std::int64_t rated_at_ms = 0;

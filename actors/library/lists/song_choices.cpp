@@ -59,7 +59,7 @@ struct SongSample {
   double share = 1;  ///< The probability with which each song was sampled.
 };
 
-/// Randomly shrinks a large sample. It hashes ids, not slots, so a restart picks the same songs.
+/// Randomly shrinks a large sample. It hashes stable item ids, so a restart picks the same songs.
 void thin_out(const CatalogueStore& store, std::uint32_t seed, SongSample& sample) {
   if (const auto count = static_cast<double>(sample.songs.size()); count > 2 * weighed_songs_max) {
     const auto share = weighed_songs_max / count;
@@ -120,7 +120,7 @@ std::optional<std::vector<Slot>> songs_of(const LibraryItems& items, const ItemI
   return songs;
 }
 
-/// Kinship finds the songs that are related to a given set of songs, and scores how closely.
+/// Kinship finds the songs that are related to a mix's seed songs, and scores how closely.
 class Kinship {
  public:
   Kinship(const LibraryItems& items, const std::vector<Slot>& songs)
@@ -172,7 +172,7 @@ class Kinship {
             songs_on(items_, albums_of(Collection::genre, genres_), seed, by_genre)};
   }
 
-  /// Scores a song by shared artist, genre and playlist. A year within five doubles the score.
+  /// Scores a song by shared artist, genre and playlist. A release within five years doubles it.
   [[nodiscard]] double of(Slot slot) {
     constexpr std::uint32_t period_years = 5;
     const auto& song = store_.at(slot);
@@ -206,8 +206,8 @@ class Kinship {
   TagNames artists_;
   TagNames genres_;
   std::set<std::uint32_t> years_;
-  std::set<Slot> holders_;        ///< The artists and genres of the given songs' albums.
-  std::vector<Slot> neighbours_;  ///< Sorted files that share a playlist with a given song.
+  std::set<Slot> holders_;        ///< The artists and genres of the seed songs' albums.
+  std::vector<Slot> neighbours_;  ///< Sorted files that share a playlist with a seed song.
 };
 
 /// Returns a song's weight in a mix from its rating, favourite flag and plays. One star gives zero.

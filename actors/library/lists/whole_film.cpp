@@ -65,7 +65,7 @@ void join_parts(const CatalogueStore& store, const FilmVersion& parts, Item& ite
   item.title.resize(std::min(item.title.size(), item.title.rfind(", part ")));
 }
 
-/// What the name of a sound file says beyond that of its film, such as ".de.commentary".
+/// Returns what an audio file's name adds to the name of its film, such as ".de.commentary".
 std::string_view label_of_sound(const StoredEntry& sound, const StoredEntry& video) {
   const auto stem = name_stem(sound.name());
   const auto film = ascii_lower(name_stem(video.name()));

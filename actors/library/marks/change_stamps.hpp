@@ -13,7 +13,7 @@ namespace hearth::home {
 class ChangeStamps {
  public:
   void add(const std::vector<ChangeStamp>& stamps);
-  /// Returns null if no change to that aspect of `subject` is remembered.
+  /// Returns the last change of an item's rating, position or other `aspect`, or null if unknown.
   [[nodiscard]] const ChangeStamp* find(MarkAspect aspect, const ItemId& subject) const;
   [[nodiscard]] std::vector<ChangeStamp> all() const;
 

@@ -45,7 +45,7 @@ void replace_entries(Playlist& playlist, std::vector<ItemId> items) {
     playlist.items = std::move(items);
     return;
   }
-  // If a file is now listed fewer times, its entries from an uncertain match are dropped first.
+  // If the playlist now has a file fewer times, entries that were linked to it by a guess go first.
   std::multimap<std::pair<ItemId, std::uint64_t>, EntryOrigin> before;
   for (std::size_t at = 0; at < playlist.items.size(); ++at) {
     const auto origin = origin_at(playlist, at);

@@ -13,7 +13,7 @@ namespace {
 
 constexpr std::size_t budget_mark_bytes = 64;
 constexpr std::size_t budget_entry_bytes = ItemId::size;
-// The longest name and a full queue are charged up front, so renaming and playing always work.
+// The longest name and a full queue are charged up front, so renaming and queueing cost no quota.
 constexpr std::size_t budget_playlist_bytes = 64 + limits::name_bytes_max;
 constexpr std::size_t budget_queue_bytes = playlist_items_max * budget_entry_bytes;
 
@@ -23,8 +23,7 @@ std::size_t stored_personal_bytes(const PersonalData& data, const CatalogueStore
     bytes += budget_playlist_bytes + playlist.items.size() * budget_entry_bytes +
              playlist.comment.size() + playlist.rules.size();
   }
-  // The metadata in `known` counts toward the quota only for imported items that matched no file.
-  // These are the entries without a media folder.
+  // Stored metadata counts toward the quota only for unmatched imports, which have no media folder.
   std::vector<Slot> imported;
   for (const auto& id : data.referenced()) {
     if (const auto slot = known.find(id);

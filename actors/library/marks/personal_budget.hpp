@@ -13,12 +13,10 @@ namespace hearth::home {
 /// One account's quota in bytes. An export of this size can be imported even if no item matches.
 inline constexpr std::size_t personal_bytes_max = std::size_t{64} << 20U;
 
-/// PersonalBudget limits the bytes that each account stores: its marks (such as favourites and
-/// ratings), playlists, room for a full queue, and the texts of imported items that match no file.
-/// Only growth is refused, so an account above the limit keeps its data, and can edit or delete it.
-///
-/// It keeps a running total of the charged bytes. After the first count, it recounts an account's
-/// data only when that total would pass the limit. So a long import takes linear time.
+/// PersonalBudget limits the bytes that each account stores: its favourites, ratings and plays,
+/// playlists, room for a full queue, and the texts of imported items that match no file. An account
+/// above the limit keeps its data and can delete it. After the first count, an account's data is
+/// recounted only when a running total would pass the limit, so a long import takes linear time.
 class PersonalBudget {
  public:
   enum class Count : std::uint8_t { running, stale };
@@ -33,10 +31,11 @@ class PersonalBudget {
   [[nodiscard]] bool has_counted(const AccountId& account) const { return sums_.contains(account); }
 
  private:
-  std::map<AccountId, std::size_t> sums_;  ///< Running totals. Only `recount` subtracts deletions.
+  /// The bytes charged to each account. Deleted data is subtracted only by a recount.
+  std::map<AccountId, std::size_t> sums_;
 };
 
-/// Returns an upper bound of the bytes that `event` adds to the marks and playlists of `data`.
+/// Returns an upper bound of the bytes that `event` adds to the quota usage of `data`.
 [[nodiscard]] std::size_t added_bytes(const PersonalChanged& event, const PersonalData& data);
 /// Returns the total size of the names, paths and tags of the entries in `slots`.
 [[nodiscard]] std::size_t description_bytes(const CatalogueStore& store,

@@ -198,7 +198,7 @@ void PersonalData::remember(const ChangeId& id) {
   recent_changes_.push_back(id);
 }
 
-/// Replay applies the command of one record to the item, playlist or queue `subject`.
+/// Replay applies one logged command to the item, playlist or queue `subject`.
 struct PersonalData::Replay {
   PersonalData& data;
   ItemId subject;
@@ -254,7 +254,7 @@ struct PersonalData::Replay {
     data.queue_ = {queue.items, queue.index, queue.position_ms, at_ms, queue.app, queue.list};
   }
 
-  // These commands are never logged. Their results, such as an item's new marks, are logged.
+  // Import commands are never logged. Their results, such as an item's new rating, are.
   void operator()(const ImportCommand auto& /*command*/) const {}
   void operator()(const OneOf<SetRating, SetWatched, SetUnwatched, RestoreProgress, HideSeries,
                               UnhideSeries, UndoChange, ForgetHistory, SetLanguages> auto&) const {}
@@ -310,7 +310,8 @@ void PersonalData::apply(const PersonalChanged& event) {
     return;
   }
   taste_revision_ = ++revision_;
-  if (replaces(event) && !event.change.id.is_zero()) {  // Internal records have no change id.
+  // Keep the change's id to detect a retry. Events that the home itself makes have no id.
+  if (replaces(event) && !event.change.id.is_zero()) {
     remember(event.change.id);
   }
   if (event.languages) {

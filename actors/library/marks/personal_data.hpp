@@ -28,8 +28,8 @@ class PersonalData {
   void apply(const PersonalChange& change, std::int64_t at_ms);
   void apply(const PersonalChanged& event);
   [[nodiscard]] bool is_empty() const;
-  /// The sorted ids of the items that have marks (such as a rating or a resume position) or are in
-  /// a playlist, and of both files wherever marks moved to a replacement.
+  /// The sorted ids of the items that have a rating, position or the like, are in a playlist, or
+  /// are recorded as a replaced file or its replacement.
   [[nodiscard]] std::vector<ItemId> referenced() const;
   [[nodiscard]] PersonalAccount snapshot(const AccountId& account) const;
 
@@ -72,8 +72,8 @@ class PersonalData {
 /// caller cannot choose the id of something else.
 [[nodiscard]] ItemId subject_of(const PersonalChange& change);
 
-/// Merges `other` into `marks`. The earlier favourite date and the more recently saved position
-/// win, and a rating in `marks` is kept. The play count is set to `play_count`.
+/// Merges the user data `other` of an item into `marks`. The earlier favourite date and the more
+/// recently saved position win, and a rating in `marks` is kept. The plays become `play_count`.
 void merge_marks(PersonalMarks& marks, const PersonalMarks& other, std::uint64_t play_count);
 
 }  // namespace hearth::home
