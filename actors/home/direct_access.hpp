@@ -44,8 +44,8 @@ class DirectAccess {
   bool takes_sessions_ = false;
   bool announces_ = false;
   std::map<std::uint64_t, DoorKey> keys_;  ///< The keys that the listener accepts, by session id.
-  /// For each client that has had direct streams, since when it has had no session (its streams end
-  /// 40 s later). Empty while it has one, or while the home is registered at no super-peer.
+  /// For each client that has had direct streams, when it lost its session, which starts the
+  /// timeout of those streams. Empty while it has one, or while the home has no super-peer.
   std::map<NodeId, std::optional<Instant>> absent_since_;
 };
 

@@ -51,7 +51,7 @@ void LanAdmission::review(bool is_served, Millis unheard_for, Instant now, Appen
   if (!is_served && is_due_ && used >= std::min(recorded_ + step, grace_) && used > recorded_) {
     recorded_ = used;
     Bytes value(sizeof(std::uint32_t));
-    put_le(value.data(), static_cast<std::uint32_t>(used.count()));  // Ms offline, up to 7 days.
+    put_le(value.data(), static_cast<std::uint32_t>(used.count()));  // 7 days in ms fit 32 bits.
     out.push_back(grace_used_row(std::move(value)));
   }
 }

@@ -70,7 +70,7 @@ class BrowserPairs {
   void abandon(const NodeId& node, bool spares_new);
   /// Marks a home's open browser connections to close once they are idle for `unused_patience`.
   void release_home(const NodeId& home);
-  /// Marks the browser connections from the gateway `edge` to close once idle. It skips new ones,
+  /// Marks the browser connections from the proxy `edge` to close once idle. It skips new ones,
   /// which may not have reached their home yet. Returns those that were not marked before.
   [[nodiscard]] std::vector<PairId> release_edge(const NodeId& edge, Instant now);
   /// Returns the browser connections that are now due to be closed. Some may have ended already.

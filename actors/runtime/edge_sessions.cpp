@@ -10,7 +10,7 @@ namespace hearth {
 
 namespace {
 
-/// A margin in percentage points, as edges (gateways for browsers) with a common fault differ by
+/// A margin in percentage points, as edges (proxies for browsers) with a common fault differ by
 /// chance. One is worse than another only if its failure rate is 1.5 times as high, plus this.
 constexpr int missed_by_chance = 20;
 /// A healthy edge handles this many connections a second, so such a load never excuses slowness.
@@ -25,7 +25,7 @@ int missed_percent_of(const edge::IntroduceEdge& report) {
   return report.trouble == edge::Trouble::no_directory ? edge::missed_without_directories : 100;
 }
 
-/// Whether the browser gateway `one` is clearly less healthy than `other`. Slowness is excused at
+/// Whether the edge proxy `one` is clearly less healthy than `other`. Slowness is excused at
 /// well over twice the load: that would overwhelm `other` too, and anybody can cause such a load.
 bool is_worse(const edge::IntroduceEdge& one, const edge::IntroduceEdge& other) {
   const bool is_loaded = one.calls_per_s > 2ULL * other.calls_per_s + calls_of_any_edge;
@@ -43,7 +43,7 @@ Result<void> EdgeSessions::introduce(const Delivered& message, const seal::NodeL
   auto& known = edges_[message.from];
   const bool is_same = known.session == message.session &&
                        is_fault(known.report.trouble) == is_fault(report.trouble);
-  // Whether this session's first health report says that the gateway is slow. A very slow one
+  // Whether this session's first health report says that the edge proxy is slow. A very slow one
   // reconnects before its fault counts as lasting, so the fault may be backdated below.
   const bool returns_late = known.session == message.session &&
                             known.report.trouble == edge::Trouble::untold &&
@@ -74,7 +74,7 @@ Envelope EdgeSessions::answer(const NodeId& asker, const Header& request, Instan
 edge::TroublesListed EdgeSessions::troubles(Instant now) const {
   using edge::Trouble;
   edge::TroublesListed listed;
-  int spare = 0;  // Gateways with room for more browsers, minus the clearly unhealthier ones.
+  int spare = 0;  // Edge proxies with room for more browsers, minus the clearly unhealthier ones.
   int votes = 0;
   for (const auto& [id, each] : edges_) {
     if (!each.has_reported(now)) {
@@ -95,7 +95,7 @@ edge::TroublesListed EdgeSessions::troubles(Instant now) const {
                               each.worse_since && has_lasted(*each.worse_since)});
     }
   }
-  // A slow gateway still serves, so it is not told to leave if the others could not take its load.
+  // A slow edge proxy still serves, so it is not told to leave if the rest cannot take its load.
   for (auto& each : listed.edges) {
     each.is_outdone = each.is_outdone && (each.trouble != Trouble::late || spare >= 0);
   }

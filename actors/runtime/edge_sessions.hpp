@@ -12,24 +12,24 @@
 
 namespace hearth {
 
-/// EdgeSessions tracks which clients of a server have proved to be edges (gateways for browsers).
+/// EdgeSessions tracks which clients of a server have proved to be edges (proxies for browsers).
 /// It also compares their health reports, because edges have no sessions with each other.
 class EdgeSessions {
  public:
-  /// A browser gateway's fault must last this long to be reported as lasting, or as worse than
-  /// another's, because gateways notice the start and end of a common fault at different times.
+  /// An edge proxy's fault must last this long to be reported as lasting, or as worse than
+  /// another's, because proxies notice the start and end of a common fault at different times.
   static constexpr Millis lasting_after{8000};
   static constexpr Millis report_life{7000};
 
-  /// Verifies and stores a browser gateway's certificate, along with its health report.
+  /// Verifies and stores an edge proxy's signed authorisation, along with its health report.
   /// Errors: `message_malformed`, `certificate_invalid`.
   [[nodiscard]] Result<void> introduce(const Delivered& message, const seal::NodeList& nodes,
                                        Instant now);
-  /// Answers a query or an accepted introduction with the list of unhealthy browser gateways. An
+  /// Answers a query or an accepted introduction with the list of unhealthy edge proxies. An
   /// introduction without a health report is just acknowledged.
   [[nodiscard]] Envelope answer(const NodeId& asker, const Header& request, Instant now) const;
   void forget(const NodeId& node, std::uint64_t session);
-  /// Forgets and disconnects each browser gateway whose certificate's issuer is not in `nodes`.
+  /// Forgets and disconnects each edge proxy that was authorised by a server not in `nodes`.
   void keep_permitted(const seal::NodeList& nodes, std::vector<LinkOrder>& orders);
 
   [[nodiscard]] bool has(const NodeId& node, std::uint64_t session) const;
@@ -44,7 +44,7 @@ class EdgeSessions {
     edge::IntroduceEdge report;
     Instant reported_at;
     Instant same_since;                  ///< Since when this session has been faulty, or healthy.
-    std::optional<Instant> worse_since;  ///< Since when another gateway has been clearly healthier.
+    std::optional<Instant> worse_since;  ///< Since when another proxy has been clearly healthier.
 
     [[nodiscard]] bool has_reported(Instant now) const {
       return report.trouble != edge::Trouble::untold && now - reported_at <= report_life;

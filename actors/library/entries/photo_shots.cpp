@@ -84,7 +84,8 @@ ShotName shot_name_of(const CatalogueStore& store, const StoredEntry& photo) {
   return name;
 }
 
-/// Whether capture times allow two files to be one photo. They may differ by a time zone offset.
+/// Cameras reuse names, so two files with capture times are one photo only if those agree, give or
+/// take a time zone offset.
 bool is_same_moment(const StoredEntry& one, const StoredEntry& other) {
   constexpr std::int64_t slack_s = 2;
   if (!one.has_taken_at || !other.has_taken_at) {

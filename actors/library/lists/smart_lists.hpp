@@ -17,7 +17,8 @@ namespace hearth::home {
 
 /// SmartLists caches the results of smart playlists. Each is evaluated in its author's library, in
 /// steps (`advance`), and again after a change of what its rules read. A playlist file has one
-/// result per reader, because it uses the reader's ratings and plays.
+/// result per reader, because it uses the reader's ratings and plays. A reader sees only those of a
+/// result's songs that they may access.
 class SmartLists {
  public:
   struct Facts {
