@@ -467,7 +467,7 @@ void EdgeMachine::take_location(const Lookup& lookup, const Answered& answer, In
     fitness_.knows_routes = true;
     return serve_waiting(lookup.label, now, out);
   }
-  // This directory found no home. It may be cut off from the super-peers, so prefer another next.
+  // The lookup failed. This directory may be cut off from the super-peers, so prefer another next.
   if (const auto directory = servers_.find(lookup.directory); directory != servers_.end()) {
     directory->second.failed_at = now;
   }

@@ -29,8 +29,8 @@ class HeldBrowsers {
   /// Treats every home as about to reconnect. Call it when the servers may have just restarted.
   void expect_all(Instant now) { all_expected_until_ = now + all_expected_for; }
 
-  /// Queues `wanted` for a retry and returns true, if its home is probably reconnecting and the
-  /// queue has room. Call it when `route` has no super-peer left to try.
+  /// Call it when no untried super-peer is ready. Queues `wanted` for a retry and returns true if
+  /// the home is probably reconnecting, `route` is empty or an attempt failed, and there is room.
   [[nodiscard]] bool hold(const RouteWanted& wanted, const Route& route, Instant now) {
     const bool is_missing = !wanted.tried.empty() || route.super_peers.empty();
     const bool is_expected =

@@ -47,7 +47,8 @@ std::vector<ItemId> holders_of(Slot file, Collection collection, const LibraryIt
 
 struct Witness {
   ItemId file = {};
-  std::uint32_t position = 0;      ///< Which of the file's artists, genres or folders is tracked.
+  /// Which of the file's artists, genres or folders is meant, to find it again if its id changes.
+  std::uint32_t position = 0;
   std::uint32_t replacements = 0;  ///< How often another file took over. Renames do not count.
 };
 

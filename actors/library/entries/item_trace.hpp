@@ -17,7 +17,7 @@ namespace hearth::home {
 
 [[nodiscard]] ItemTrace trace_at(std::string_view folder, std::string_view path, std::uint64_t key,
                                  std::uint64_t content);
-/// The hashes that identify an entry after a move. Size and mtime replace a missing fingerprint.
+/// Returns hashes that identify a moved entry. A file without a fingerprint uses size and mtime.
 [[nodiscard]] ItemTrace trace_of(const CatalogueStore& store, Slot slot);
 
 /// What two items have in common: disk key (inode), content, path and names. The strongest evidence

@@ -27,8 +27,8 @@ class SearchRank {
   /// `words` must be in lower case, without accents (see `fold_letters`) or punctuation.
   explicit SearchRank(std::vector<std::string> words);
 
-  /// Scores an item. Higher is better, and an exact title scores 255. A whole word scores above a
-  /// prefix, and the same kind of match scores higher in the title than in the names.
+  /// Scores an item, up to 255 for an exact title. For each query word, a whole word beats a
+  /// prefix, and then the title beats the names. A query that covers the title earns a bonus.
   [[nodiscard]] std::uint8_t of(const RankedTexts& texts) const;
   /// Whether each query word is a whole word of `title`, so no match in a tag can raise the rank.
   [[nodiscard]] bool is_all_in(std::string_view title) const;

@@ -73,7 +73,7 @@ class SortedList {
     refs_ = std::move(refs);
     is_built_ = is_sorted_ = true;
   }
-  /// Returns the current members but skips the sort. Check `is_sorted` afterwards if order matters.
+  /// Returns the members, which may be unsorted: it only finishes a sort that is under way.
   const Refs& members(const ListSource& source);
   const Refs& sorted(const ListSource& source);
   /// Builds and sorts the list within `budget`, and returns whether it is done. The library may

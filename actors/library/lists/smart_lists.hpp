@@ -46,7 +46,7 @@ class SmartLists {
   struct List;
   struct Links;
 
-  /// Returns the up-to-date cache entry. `path` has the playlists whose rules have led to this one.
+  /// Returns the cache entry, reset if expired. `path` has the playlists whose rules led here.
   /// Returns null if `path` is not empty and the references form a cycle or nest too deeply.
   std::shared_ptr<List> current(const LibraryView& reader, const SmartQuery& query,
                                 const std::vector<ItemId>& path = {});

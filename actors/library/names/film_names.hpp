@@ -14,7 +14,7 @@ inline constexpr std::uint64_t same_cut_slack_ms = std::uint64_t{8} * 60'000;
 
 /// The name of a film or a series, such as "Red.Desert.2021.1080p.BluRay.x264-GRP".
 struct FilmName {
-  std::string title = {};  ///< The title, or the whole input if nothing in it was recognised.
+  std::string title = {};  ///< Falls back to the name itself if no title is recognised in it.
   std::uint32_t year = 0;
   std::string edition = {};
   std::uint32_t part = 0;

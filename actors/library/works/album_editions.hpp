@@ -13,9 +13,9 @@ struct AlbumEdition {
   std::vector<Slot> tracks;
 };
 
-/// Divides tracks of one album title and artist, in any order, into editions as in
-/// docs/dev/formats/views.md: those with an album tag first, oldest first. Empty for one edition or
-/// too many tracks. With `is_compilation`, folders of different years may form one edition.
+/// Divides tracks of one album title and artist, in any order, into editions (see
+/// docs/dev/formats/views.md), sorted by time added, with untagged albums last. Returns none for
+/// one edition or too many tracks. With `is_compilation`, years do not keep folders apart.
 [[nodiscard]] std::vector<AlbumEdition> editions_among(const CatalogueStore& store,
                                                        const std::vector<Slot>& tracks,
                                                        bool is_compilation);

@@ -77,8 +77,8 @@ void put_lead_first(const CatalogueStore& store, std::vector<FilmVersion>& versi
   });
 }
 
-/// Whether `sound` is an audio track of `video`. "Song.mp3" beside the music video "Song.mp4" is
-/// not. `label` is what the name of `sound` adds to the video's name.
+/// Whether `sound` is an external audio track of `video`, rather than a song beside its music
+/// video. `label` is what the name of `sound` adds to the video's name, such as ".de".
 bool is_sound_for(const CatalogueStore& store, const StoredEntry& sound, const StoredEntry& video,
                   std::string_view label) {
   const auto& codec = store.text(sound.audio_codec);

@@ -1,5 +1,5 @@
 #pragma once
-// Whether two files hold the same recording. docs/dev/formats/personal.md has the rules.
+// Matches files by recording, so user data follows a replaced file (docs/dev/formats/personal.md).
 
 #include "actors/library/entries/slot.hpp"
 #include "messages/home/catalogue_events.hpp"
