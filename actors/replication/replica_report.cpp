@@ -26,7 +26,7 @@ ReplicaDescribed describe(GroupId group, const GroupReplica& replica, Instant no
   described.first_index = log.base().index + 1;
   described.last_index = log.last_index();
   described.committed = raft.committed();
-  described.applied = replica.applied().index;
+  described.applied = raft.last_applied();
   described.log_bytes = log.bytes();
   described.members_index = log.configuration_index();
   described.members = log.configuration();

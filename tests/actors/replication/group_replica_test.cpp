@@ -2,6 +2,7 @@
 
 #include "actors/replication/group_replica.hpp"
 
+#include "actors/replication/group_export.hpp"
 #include "actors/replication/group_rows.hpp"
 #include "actors/replication/replica_report.hpp"
 #include "messages/envelope/codec.hpp"
@@ -292,6 +293,28 @@ TEST_F(LoneGroup, DescribesItself) {
   EXPECT_EQ(described.committed, described.last_index);
   EXPECT_EQ(described.first_index, 1U);
   EXPECT_TRUE(described.recalled);
+}
+
+/// An export copies the log as soon as `applied` has reached the leader's last entry.
+TEST_F(LoneGroup, DescribesAsAppliedExactlyWhatACopyOfItsLogHas) {
+  const auto expect_what_is_written = [this] {
+    const auto written = plan_export(place_.log(), GroupId{1}, {});
+    ASSERT_TRUE(written.ok());
+    EXPECT_EQ(describe(GroupId{1}, *replica_, now_).applied, written.value().last.index);
+  };
+  lead();
+  for (storage::Sequence i = 0; i < 5; ++i) {
+    ASSERT_TRUE(replica_->append({decided(i, "row")}).ok());
+    for (auto& append : replica_->take(now_, {true, true}).appends) {
+      expect_what_is_written();
+      ASSERT_TRUE(test::commit(place_.log(), place_.engine, {std::move(append)}).ok());
+      replica_->durable(now_);
+    }
+    expect_what_is_written();
+  }
+  EXPECT_EQ(row("row"), "there");
+  open();
+  expect_what_is_written();
 }
 
 /// Who founds no group and knows of none must not make itself one.
