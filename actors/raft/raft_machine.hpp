@@ -117,7 +117,7 @@ class RaftMachine final {
   /// Whether commands may be decided here: all that any leader before has committed is applied.
   [[nodiscard]] bool decides() const;
   [[nodiscard]] Index committed() const { return commit_; }
-  /// The last entry whose effect on the state is written, by the owner's calls of `applied`.
+  /// The last entry whose changes to the state have been written, so that a checkpoint has them.
   [[nodiscard]] Index last_applied() const { return applied_; }
   [[nodiscard]] const RaftLog& log() const { return log_; }
   [[nodiscard]] Index stable() const { return writes_.stable(); }
