@@ -157,7 +157,6 @@ RosterMachine::Effects RosterMachine::step(const Answered& answer, Instant /*now
   if (!told) {
     return {};
   }
-  state_.open_super_peers = told.value().open_super_peers;
   state_.term = std::max(state_.term, told.value().term);
   if (const auto permit = seal::verify_edge_permit(told.value().permit, self_, nodes_)) {
     state_.permit = told.value().permit;

@@ -6,7 +6,6 @@
 
 #include <chrono>
 #include <map>
-#include <optional>
 #include <set>
 #include <string>
 #include <variant>
@@ -35,9 +34,7 @@ struct RosterState {
   std::map<NodeId, ServerLoad> loads = {};
   Bytes permit = {};               ///< The last valid signed authorisation sent to this proxy.
   edge::EdgeService service = {};  ///< The domain and port that this proxy is authorised to serve.
-  /// The last reported number of super-peers that accept homes. An older directory reports 0.
-  std::optional<std::uint32_t> open_super_peers = {};
-  std::uint64_t term = 0;  ///< The highest Raft term that a directory has reported.
+  std::uint64_t term = 0;          ///< The highest Raft term that a directory has reported.
   friend bool operator==(const RosterState&, const RosterState&) = default;
 };
 

@@ -1,7 +1,7 @@
 #include "nodes/cli/command.hpp"
+#include "nodes/cli/doctor/server_load.hpp"
 #include "nodes/cli/local_nodes.hpp"
 #include "nodes/cli/node_status.hpp"
-#include "nodes/cluster/roles/roster.hpp"
 #include "nodes/common/process/drain_socket.hpp"
 #include "nodes/common/process/running_nodes.hpp"
 #include "nodes/common/support/files/data_folder.hpp"
@@ -107,14 +107,15 @@ Result<relay::DrainShown> wait_until_empty(const std::filesystem::path& folder,
   return shown;
 }
 
-/// False also if nobody can tell, because a drain must work while the directories are down.
+/// False also if the folder cannot be read, because a drain must work without the question.
 bool is_last_open(const std::filesystem::path& folder) {
   const auto shown = ask_super_peer(folder, {});
   if (!shown || shown.value().draining) {
     return false;
   }
   const auto known = newest_list_at(folder.string(), "");
-  return known && count_open_super_peers(known.value().nodes.list) == 1;
+  const auto own = load_identity(folder / "identity");
+  return known && own && !doctor::does_another_take_homes(known.value().nodes.list, own.value().id);
 }
 
 /// A script has no terminal, and goes on.

@@ -2,12 +2,16 @@
 
 #include "messages/envelope/codec.hpp"
 #include "messages/link/features.hpp"
+#include "messages/link/frame.hpp"
 #include "nodes/common/process/short_node.hpp"
 
 #include <condition_variable>
 #include <map>
 #include <memory>
 #include <mutex>
+#include <range/v3/algorithm/all_of.hpp>
+#include <range/v3/algorithm/any_of.hpp>
+#include <range/v3/view/map.hpp>
 #include <utility>
 #include <variant>
 
@@ -71,9 +75,8 @@ class RollCall {
   std::vector<PeerInfo> asked_;
 };
 
-}  // namespace
-
-std::vector<health::Finding> troubled_servers(const seal::NodeList& list) {
+/// Returns the servers of `list` that answer in time, or that have answered when one `suffices`.
+std::map<NodeId, Called> call_servers(const seal::NodeList& list, bool (*suffices)(const Called&)) {
   std::mutex mutex;
   std::condition_variable changed;
   std::map<NodeId, Called> called;
@@ -87,11 +90,28 @@ std::vector<health::Finding> troubled_servers(const seal::NodeList& list) {
                          {node_actor<RollCall>(std::make_shared<RollCall>(keys.id, list), take)});
   std::unique_lock lock(mutex);
   changed.wait_for(lock, introduction_patience, [&] {
-    const auto has_told = [](const auto& each) { return each.second.troubles.has_value(); };
-    return called.size() >= list.nodes.size() && std::ranges::all_of(called, has_told);
+    const auto servers = called | ranges::views::values;
+    const auto has_told = [](const Called& each) { return each.troubles.has_value(); };
+    return ranges::any_of(servers, suffices) ||
+           (called.size() >= list.nodes.size() && ranges::all_of(servers, has_told));
   });
+  return called;
+}
+
+}  // namespace
+
+bool does_another_take_homes(seal::NodeList list, const NodeId& own) {
+  std::erase_if(list.nodes.edit(), [&own](const seal::ListedNode& node) {
+    return node.role != Role::super_peer || node.id() == own;
+  });
+  const auto has_room = [](const Called& server) { return server.peer.load < link::load_full; };
+  const auto called = call_servers(list, has_room);
+  return ranges::any_of(called | ranges::views::values, has_room);
+}
+
+std::vector<health::Finding> troubled_servers(const seal::NodeList& list) {
   std::map<NodeId, health::ServerTroubles> told;
-  for (const auto& [id, server] : called) {
+  for (const auto& [id, server] : call_servers(list, [](const Called&) { return false; })) {
     told[id] = {server.peer.role, (server.peer.features & link::sign_of_overload) != 0,
                 server.troubles.value_or(edge::TroublesListed{})};
   }

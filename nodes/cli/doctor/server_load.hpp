@@ -12,4 +12,8 @@ namespace hearth::cli::doctor {
 /// answer.
 [[nodiscard]] std::vector<health::Finding> troubled_servers(const seal::NodeList& list);
 
+/// Whether a super-peer of `list` other than `own` answers within 4 s, and is neither drained nor
+/// full. It asks them and not a directory, which hears of a drain a second or two later.
+[[nodiscard]] bool does_another_take_homes(seal::NodeList list, const NodeId& own);
+
 }  // namespace hearth::cli::doctor

@@ -230,13 +230,6 @@ Bytes fetch_permit(const NodeProcess& process) {
   return ask_rosters(process.identity(), process.membership().nodes, has_permit).permit;
 }
 
-std::uint32_t count_open_super_peers(const seal::NodeList& nodes) {
-  const auto is_told = [](const fleet::RosterState& state) {
-    return state.open_super_peers.has_value();
-  };
-  return ask_rosters(seal::Identity::generate(), nodes, is_told).open_super_peers.value_or(0);
-}
-
 std::uint64_t ask_for_term(const seal::NodeList& nodes) {
   const auto is_told = [](const fleet::RosterState& state) { return state.term > 0; };
   return ask_rosters(seal::Identity::generate(), nodes, is_told).term;

@@ -75,9 +75,6 @@ class Roster {
 /// anew, for up to 3 s. Call it before `process.start`. Returns no bytes if there is none.
 [[nodiscard]] Bytes fetch_permit(const NodeProcess& process);
 
-/// Asks a directory how many super-peers take homes, for up to 3 s. Returns 0 if none tells.
-[[nodiscard]] std::uint32_t count_open_super_peers(const seal::NodeList& nodes);
-
 /// Asks a directory for a Raft term of the cluster, for up to 3 s. Returns 0 if none tells.
 [[nodiscard]] std::uint64_t ask_for_term(const seal::NodeList& nodes);
 

@@ -47,9 +47,10 @@ TEST_F(RelayLoad, IsToldWhenItChanges) {
   EXPECT_EQ(told(), link::load_full / 4);
   tick();
   EXPECT_FALSE(told());
-  bench->step(RelayExternal(DrainAsked{7, true, 10s}));
-  tick();
+  last = bench->step(RelayExternal(DrainAsked{7, true, 10s}));
   EXPECT_EQ(told(), link::load_full) << "nobody is to come";
+  last = bench->step(RelayExternal(DrainAsked{8, false, 10s}));
+  EXPECT_EQ(told(), link::load_full / 4);
 }
 
 TEST_F(RelayLoad, IsThatOfWhateverIsScarcest) {

@@ -5,6 +5,7 @@ import json
 import os
 import pathlib
 import pty
+import random
 import re
 import socket
 import subprocess
@@ -180,6 +181,22 @@ class ButtonsTest(unittest.TestCase):
         return subprocess.run([PROGRAM, "node", "drain", "--data", folder], stdin=terminal,
                               stdout=terminal, stderr=terminal, env=self.cluster.environment,
                               timeout=PATIENCE, check=False).returncode
+
+    def test_only_the_last_drain_asks_however_quickly_they_follow(self):
+        wait_for("health", lambda: self.cluster.run("cluster", "check").returncode == 0)
+        draw, taking_homes = random.Random(1), {"eu", "us", "ap"}
+        for step in range(30):
+            region = draw.choice(("eu", "us", "ap"))
+            if region in taking_homes:
+                is_last = taking_homes == {region}
+                self.assertEqual(self.drain_at_a_terminal(region, b"n\n") != 0, is_last,
+                                 (step, region, taking_homes))
+                taking_homes -= set() if is_last else {region}
+            else:
+                folder = self.cluster.one("super-peer", region)["data"]
+                done = self.cluster.run("node", "undrain", "--data", folder)
+                self.assertEqual(done.returncode, 0)
+                taking_homes.add(region)
 
     def test_drains_are_warned_of_until_the_last_one_is_confirmed_and_fails_the_check(self):
         def drains(kind):
