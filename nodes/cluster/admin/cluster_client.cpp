@@ -1,11 +1,13 @@
 #include "nodes/cluster/admin/cluster_client.hpp"
 
+#include "actors/replication/group_health.hpp"
 #include "messages/directory/group_map.hpp"
 #include "messages/envelope/codec.hpp"
 #include "nodes/common/process/operator_socket.hpp"
 #include "nodes/common/process/running_nodes.hpp"
 
 #include <algorithm>
+#include <poll.h>
 #include <sstream>
 #include <utility>
 
@@ -18,6 +20,15 @@ using replication::OperatorAnswer;
 
 /// Longer than a directory takes to hear that the others are silent.
 constexpr Millis survey_patience{6000};
+/// Together these outlast an election, and they are shared by all groups of a survey.
+constexpr int leader_pauses_max = 10;
+constexpr int leader_pause_ms = 200;
+
+/// Whether the group lacks a leader although enough voters take part to elect one.
+bool is_electing(const replication::ClusterSurvey& survey) {
+  const auto group = replication::health_of(survey);
+  return group.leader == nullptr && group.voters_living >= group.quorum;
+}
 
 Error nobody_runs() {
   return {ErrorCode::unreachable,
@@ -128,8 +139,13 @@ Result<replication::ClusterSurvey> ClusterClient::survey(GroupId group) const {
 Result<std::vector<replication::ClusterSurvey>> ClusterClient::survey_all() const {
   std::vector<replication::ClusterSurvey> all;
   std::uint32_t groups = 1;
+  int pauses_left = leader_pauses_max;
   for (std::uint32_t group = 0; group < groups; ++group) {
     auto found = survey(GroupId{group});
+    for (; found && pauses_left > 0 && is_electing(found.value()); --pauses_left) {
+      ::poll(nullptr, 0, leader_pause_ms);
+      found = survey(GroupId{group});
+    }
     if (!found) {
       return found.error();
     }

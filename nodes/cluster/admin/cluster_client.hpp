@@ -21,7 +21,8 @@ class ClusterClient {
   /// How all directories are with `group`, as one that answers sees them. Blocks for some seconds
   /// at most. Errors: `unreachable`, `timed_out`, `not_found` (no replica of the group).
   [[nodiscard]] Result<replication::ClusterSurvey> survey(GroupId group) const;
-  /// Likewise, of every group, from the first on.
+  /// Likewise, of every group, from the first on. It waits up to 2 s in all for groups that have a
+  /// majority but no leader, because the lead changes hands routinely, as after a restart.
   [[nodiscard]] Result<std::vector<replication::ClusterSurvey>> survey_all() const;
   /// What a directory finds wrong with the super-peers and the node list. One of an older release
   /// names no checks, or finds nothing. Errors: `unreachable`, `timed_out`.

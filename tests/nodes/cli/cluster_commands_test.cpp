@@ -13,9 +13,11 @@
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <map>
 #include <memory>
 #include <nlohmann/json.hpp>
+#include <random>
 #include <sys/stat.h>
 #include <utility>
 
@@ -42,11 +44,22 @@ class Leader {
     return surveys_.at(group).directories.front().replica->members;
   }
   void refuse_next(ErrorCode code) { refusal_ = code; }
+  /// There are as many groups as `surveys` has, and each lacks a leader in so many surveys.
+  void lack_leaders(std::vector<unsigned> surveys) { leaderless_ = std::move(surveys); }
+  [[nodiscard]] const std::vector<unsigned>& leaderless() const { return leaderless_; }
 
  private:
   void on_request(OperatorRequest request) {
     if (const auto* asked = std::get_if<SurveyGroup>(&request.order.what)) {
-      return socket_->answer({request.id, {survey_of(asked->group)}});
+      auto survey = survey_of(asked->group);
+      if (const auto group = static_cast<std::uint32_t>(asked->group); group < leaderless_.size()) {
+        survey.groups = static_cast<std::uint32_t>(leaderless_.size());
+        if (leaderless_[group] > 0) {
+          --leaderless_[group];
+          survey.directories.front().replica->role = RaftRole::follower;
+        }
+      }
+      return socket_->answer({request.id, {survey}});
     }
     if (refusal_ != ErrorCode::none) {
       return socket_->answer({request.id, {Error{std::exchange(refusal_, {}), ""}}});
@@ -76,6 +89,7 @@ class Leader {
   ClusterSurvey first_;
   std::map<GroupId, ClusterSurvey> surveys_;
   ErrorCode refusal_ = ErrorCode::none;
+  std::vector<unsigned> leaderless_;
   std::unique_ptr<OperatorSocket> socket_;
 };
 
@@ -104,6 +118,46 @@ TEST(ClusterClient, SaysThatNobodyAnswers) {
   const auto survey = ClusterClient::find(empty.path()).value().survey(GroupId{0});
   ASSERT_FALSE(survey);
   EXPECT_EQ(survey.error().code, ErrorCode::unreachable);
+}
+
+/// The number of groups in which `survey_all` finds a leader.
+std::ptrdiff_t groups_led(const Leader& leader) {
+  const auto surveys = ClusterClient::find(leader.folder()).value().survey_all().value();
+  return std::ranges::count_if(surveys,
+                               [](const auto& each) { return leader_of(each) != nullptr; });
+}
+
+TEST(ClusterClient, WaitsForALeadThatChangesHands) {
+  std::mt19937 random(1);
+  for (int round = 0; round < 4; ++round) {
+    SurveySample sample(3, three);
+    if (round % 2 == 1) {
+      sample.kill(3);
+    }
+    std::vector<unsigned> surveys(16);
+    for (auto left = 1 + random() % 4; left > 0; --left) {
+      ++surveys.at(random() % surveys.size());
+    }
+    Leader leader(sample);
+    leader.lack_leaders(surveys);
+    EXPECT_EQ(groups_led(leader), 16) << round;
+  }
+}
+
+TEST(ClusterClient, ReportsGroupsThatStayWithoutALeaderAfterOneWaitForAll) {
+  Leader leader(SurveySample(3, three));
+  leader.lack_leaders({0, 100, 100});
+  EXPECT_EQ(groups_led(leader), 1);
+  EXPECT_EQ(leader.leaderless().back(), 99U);
+}
+
+TEST(ClusterClient, DoesNotWaitForALeaderWithoutAMajority) {
+  SurveySample sample(3, three);
+  sample.kill(2);
+  sample.kill(3);
+  Leader leader(sample);
+  leader.lack_leaders({1});
+  EXPECT_EQ(groups_led(leader), 0);
 }
 
 TEST(ChangeMembers, ReplacesADirectoryStepByStep) {
