@@ -124,7 +124,7 @@ bool is_drain_declined(const DrainFlags& flags, const std::filesystem::path& fol
          is_last_open(folder) &&
          !agrees(
              "No other super-peer takes homes, so nothing will play away from home until you "
-             "undrain one. Drain it? [y/N] ");
+             "undrain or start one. Drain it? [y/N] ");
 }
 
 void drain(const DrainFlags& flags, bool draining, Invocation& invocation) {

@@ -5,13 +5,14 @@
 #include "messages/link/frame.hpp"
 #include "nodes/common/process/short_node.hpp"
 
+#include <range/v3/algorithm/all_of.hpp>
+#include <range/v3/algorithm/any_of.hpp>
+#include <range/v3/view/map.hpp>
+
 #include <condition_variable>
 #include <map>
 #include <memory>
 #include <mutex>
-#include <range/v3/algorithm/all_of.hpp>
-#include <range/v3/algorithm/any_of.hpp>
-#include <range/v3/view/map.hpp>
 #include <utility>
 #include <variant>
 
