@@ -140,7 +140,7 @@ void ContentDirectory::limit_silence(const JobPtr& job, Instant began) {
   const auto expire = [this, began, weak = std::weak_ptr(job)] {
     if (const auto open = weak.lock();
         open && !library_.cache().has_answered(open->id.home, began)) {
-      open->respond(soap_fault(Error{ErrorCode::home_offline, {}}));
+      open->respond(soap_fault(media::silent_home_error()));
     }
   };
   library_.source().defer(expire, media::interactive_deadline);

@@ -11,6 +11,10 @@ namespace hearth::media {
 /// How long a person or a TV waits before a silent home counts as offline.
 inline constexpr Millis interactive_deadline{2400};
 
+[[nodiscard]] inline Error silent_home_error() {
+  return {ErrorCode::home_offline, "the home does not answer: check that it is running and online"};
+}
+
 /// Wraps `reply` so that it gets `home_offline` if no answer comes within `interactive_deadline`.
 /// Dropping the result cancels the deadline.
 template <class Value>
@@ -21,10 +25,7 @@ template <class Value>
       done(answer);
     }
   };
-  const auto timer = loop.after(interactive_deadline, [once] {
-    once(Error{ErrorCode::home_offline,
-               "the home does not answer: check that it is running and online"});
-  });
+  const auto timer = loop.after(interactive_deadline, [once] { once(silent_home_error()); });
   return [once, timer](const Result<Value>& answer) { once(answer); };
 }
 

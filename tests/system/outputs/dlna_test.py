@@ -5,6 +5,7 @@ import random
 import signal
 import socket
 import subprocess
+import threading
 import time
 import unittest
 import urllib.parse
@@ -302,6 +303,21 @@ class Gateway(DlnaTest):
         wait_for("the home", lambda: server.request(url).status == 200)
         self.assertEqual(server.browse(tracks).objects[0].url, url)
         cluster.stop()
+
+    def test_a_silent_home_gets_the_same_words_when_the_list_of_homes_is_stale(self):
+        cluster = Cluster([self.media], regions="eu", options=["--dlna", "lo"])
+        self.addCleanup(cluster.close)
+        cluster.start().scanned(self.demo_files)
+        server = scanned_server(self.demo_files)
+        tracks = server.find("Music", "Tracks").id
+        pids = {each["role"]: each["pid"] for each in cluster.ready["processes"]}
+        for role in "home", "gateway":
+            os.kill(pids[role], signal.SIGSTOP)
+            self.addCleanup(os.kill, pids[role], signal.SIGCONT)
+        # The list is stale after 10 s, and the request is there before the gateway can renew it.
+        threading.Timer(10.2, os.kill, (pids["gateway"], signal.SIGCONT)).start()
+        with self.assertRaisesRegex(upnp.Fault, ">501<.*the home does not answer: check"):
+            server.browse(tracks)
 
     def pair(self, manager, device, *arguments):
         runtime = {"XDG_RUNTIME_DIR": str(device.data.with_suffix(".run"))}
