@@ -189,7 +189,7 @@ class ButtonsTest(unittest.TestCase):
             region = draw.choice(("eu", "us", "ap"))
             if region in taking_homes:
                 is_last = taking_homes == {region}
-                self.assertEqual(self.drain_at_a_terminal(region, b"n\n") != 0, is_last,
+                self.assertEqual(self.drain_at_a_terminal(region, b"n\n"), 5 if is_last else 0,
                                  (step, region, taking_homes))
                 taking_homes -= set() if is_last else {region}
             else:
