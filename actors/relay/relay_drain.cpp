@@ -41,7 +41,7 @@ void RelayMachine::on(const DrainAsked& asked, Instant now, Effects& out) {
   }
   if (wanted != draining_) {
     draining_ = wanted;
-    tell_load(out);  // At once, because the drain of another super-peer may ask before the tick.
+    tell_load(out);  // Now, because `hearth node drain` at another super-peer reads this load.
     for (auto& [id, peer] : peers_) {
       peer.leave_due = {};
       review_parking(id, now, out);

@@ -63,7 +63,8 @@ struct ServerReported {
   static constexpr MessageKind kind{603};
   Bytes permit = {};      ///< For an edge, if the operator has signed it a new one here.
   KnownEdges known = {};  ///< For a directory.
-  std::uint32_t open_super_peers = 0;  ///< Connected and not drained. Only release 0.8 reads it.
+  /// Connected and not drained. Only release 0.8 reads it, and earlier releases send 0.
+  std::uint32_t open_super_peers = 0;
   std::uint64_t term = 0;  ///< A Raft term that the directory has reached. Up to release 0.8: 0.
   friend bool operator==(const ServerReported&, const ServerReported&) = default;
 };

@@ -20,7 +20,7 @@ using replication::OperatorAnswer;
 
 /// Longer than a directory takes to hear that the others are silent.
 constexpr Millis survey_patience{6000};
-/// Together these outlast an election, and they are shared by all groups of a survey.
+/// The pauses of one survey, for all its groups. They outlast an election, except on slow lines.
 constexpr int leader_pauses_max = 10;
 constexpr int leader_pause_ms = 200;
 
