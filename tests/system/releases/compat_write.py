@@ -12,6 +12,7 @@ from home.backup_site import read_entries
 from releases.compat_collector import CollectorSite
 from releases.compat_family import HOME_PATH, FamilySite
 from releases.compat_heirs import REPLACED, HeirsSite
+from releases.compat_hidden import HiddenSite
 from releases.compat_history import HistorySite
 from releases.compat_links import CHOSEN, HEIRS, LinksSite
 from releases.compat_private import PrivateSite
@@ -85,7 +86,8 @@ def uncompressed(file):
 LAYOUTS = {"founded": (Site, record_founded), "served": (ServedSite, record_served),
            "family": (FamilySite, record_family), "collector": (CollectorSite, record_family),
            "heirs": (HeirsSite, record_heirs), "links": (LinksSite, record_links),
-           "history": (HistorySite, record_links), "private": (PrivateSite, record_links)}
+           "history": (HistorySite, record_links), "private": (PrivateSite, record_links),
+           "hidden": (HiddenSite, record_links)}
 
 
 def write(layout, stem):
