@@ -104,6 +104,16 @@ class KeptPageTest(unittest.TestCase):
     def test_the_store_of_bfa0fdaa_opens_whole(self):
         self.run_in_browser("kept_golden", release="bfa0fdaa")
 
+    def test_the_store_of_c8f1df08_opens_whole(self):
+        self.run_in_browser("kept_golden", release="c8f1df08")
+
+    def test_actions_take_all_or_refuse_and_signing_out_sends_first(self):
+        song = make(self.work / "short.flac", ["anullsrc=r=8000:cl=mono:d=0.1"])
+        (self.media / "Crowd").mkdir()
+        for number in range(2001):
+            shutil.copy(song, self.media / f"Crowd/{number}.flac")
+        self.run_in_browser("whole")
+
     def test_what_is_kept_stays_and_follows_the_library(self):
         self.run_in_browser("kept")
 

@@ -9,37 +9,15 @@ import {
   mdiTrayPlus,
 } from "@mdi/js";
 import type { ComponentChildren } from "preact";
-import { childrenOf, fetchQueue } from "../requests/library";
 import type { Item } from "../api/types";
-import { enqueue, playItems } from "../player/commands";
+import { enqueue, playItems, tracksAmong } from "../player/commands";
 import { RowEditor, type RowAction } from "../ui/row_editor";
 import { removeFavourites } from "../library/changes";
-import { isPlayable, knownContents, mayAskHome, searchContents } from "../library/contents";
+import { mayAskHome } from "../library/contents";
 import { dialogs } from "./menu";
 import type { PagedList } from "../library/paged_list";
 import { moveEntry, ownPlaylist } from "../library/playlist_edits";
 import { t } from "../words/words";
-
-const tracksMax = 2000;
-
-/** The tracks among `items`, and those in the albums and folders among them. */
-async function tracksAmong(items: Item[]): Promise<Item[]> {
-  const isTrack = (item: Item) => item.kind === "audio" && isPlayable(item);
-  const tracks: Item[] = [];
-  for (const item of items) {
-    const room = tracksMax - tracks.length;
-    if (item.missing || room <= 0) continue;
-    if (isTrack(item)) tracks.push(item);
-    if (item.kind !== "container") continue;
-    const { hasMusic } = knownContents(item) ?? (await searchContents(item));
-    if (hasMusic) {
-      const below = await fetchQueue(childrenOf(item), { kind: "audio", limit: room });
-      tracks.push(...below.items.filter(isTrack));
-    }
-  }
-  if (tracks.length === 0) throw new Error(t("None of these is music that can be played now."));
-  return tracks;
-}
 
 export async function addToPlaylist(items: Item[]): Promise<boolean> {
   const [first, ...others] = items.filter(({ missing }) => !missing);
@@ -54,8 +32,7 @@ export const action = (text: string, icon: string, run: RowAction<Item>["run"]) 
 });
 
 function actionsOf(list: PagedList, playlist?: Item): RowAction<Item>[] {
-  const queueAt = (place: "next" | "last") => async (items: Item[]) =>
-    enqueue(await tracksAmong(items), place);
+  const queueAt = (place: "next" | "last") => (items: Item[]) => enqueue(items, place);
   const hasMusic = list.firstPage().some(({ kind }) => kind === "audio");
   return [
     hasMusic && action(t("Play"), mdiPlay, async (items) => playItems(await tracksAmong(items))),

@@ -31,6 +31,7 @@ const unstored = new Map<string, Change | undefined>();
 const awaited = new Set<string>();
 let lastOrder = 0;
 let isSending = false;
+let lastAttempt = Promise.resolve();
 let timer: number | undefined;
 
 function randomHex(bytes: number): string {
@@ -144,8 +145,7 @@ async function sendAll(obstacles: Map<string, ApiError>, fresh?: Change): Promis
 }
 
 /** `fresh` was made just now. If it is alone, it leaves at once, because the page may be closing. */
-async function flush(fresh?: Change): Promise<void> {
-  if (isSending || !maySend.peek()) return;
+async function sendDue(fresh?: Change): Promise<void> {
   isSending = true;
   const obstacles = new Map<string, ApiError>();
   if (fresh && due().length === 1) await sendAll(obstacles, fresh);
@@ -160,6 +160,20 @@ async function flush(fresh?: Change): Promise<void> {
   for (const { id, home } of outbox.peek()) callers.get(id)?.(obstacles.get(home));
   isSending = false;
   retryLater();
+}
+
+/** Starts to send what is due, unless that is under way. It settles when that attempt is over. */
+function flush(fresh?: Change): Promise<void> {
+  if (!isSending && maySend.peek()) lastAttempt = sendDue(fresh);
+  return lastAttempt;
+}
+
+/** Tries at once to send what waits, and says whether the home now has everything. */
+export async function emptyOutbox(): Promise<boolean> {
+  await synchroniseSoon();
+  // An attempt that is under way may have given up already.
+  await unlessOffline(lastAttempt.then(() => flush()));
+  return outbox.peek().length === 0;
 }
 
 /** Such a position replaces the one before. The home's history needs the place before a jump. */

@@ -1,6 +1,6 @@
 // Turns what a person taps into a queue on the chosen output. The home says what an item queues.
 
-import type { Query } from "../requests/client";
+import type { ApiError, Query } from "../requests/client";
 import { childrenOf, fetchAll, fetchPage, fetchQueue, type Listing } from "../requests/library";
 import type { Item } from "../api/types";
 import { parseRoute } from "../state/route";
@@ -51,6 +51,30 @@ async function tracksOf(listing: Listing, query?: Query, isWanted = isTrack) {
     tracks,
     index: Math.min(items.slice(0, index).filter(isWanted).length, tracks.length - 1),
   };
+}
+
+/** The home answers 404 for a container without music. */
+const musicIn = (container: Item, limit: number): Promise<Item[]> =>
+  fetchQueue(childrenOf(container), { kind: "audio", limit }).then(
+    ({ items }) => items,
+    (error: ApiError) => (error.status === 404 ? [] : Promise.reject(error)),
+  );
+
+/** All tracks among `items` and in the albums and folders among them. It refuses too many. */
+export async function tracksAmong(items: Item[]): Promise<Item[]> {
+  const tracks: Item[] = [];
+  let count = 0;
+  for (const item of items.filter(({ missing }) => !missing)) {
+    const files = item.kind === "container" ? await musicIn(item, tracksMax + 1 - count) : [item];
+    count += files.filter(({ kind }) => kind === "audio").length;
+    if (count > tracksMax)
+      throw new Error(
+        t("At most {number} tracks can be queued at once. Choose fewer.", { number: tracksMax }),
+      );
+    tracks.push(...files.filter(isTrack));
+  }
+  if (tracks.length === 0) throw new Error(t("None of these is music that can be played now."));
+  return tracks;
 }
 
 /**
@@ -237,8 +261,7 @@ export async function playMix(like: Pick<Item, "home" | "id"> | Item): Promise<v
 }
 
 export async function enqueue(what: Item | Item[], place: "next" | "last"): Promise<void> {
-  const isFiles = Array.isArray(what) || what.kind === "audio";
-  const tracks = isFiles ? [what].flat() : (await tracksOf(childrenOf(what))).tracks;
+  const tracks = await tracksAmong([what].flat());
   await player.edit((queue) => {
     if (queue.entries.length + tracks.length <= queueMax) return insert(queue, tracks, place);
     throw new Error(

@@ -26,7 +26,9 @@ import type { FunctionComponent } from "preact";
 import { isOffline } from "../requests/client";
 import type { Ability } from "../api/types";
 import { Words } from "../items/items";
-import { outbox } from "../library/outbox";
+import { unlessOffline } from "../requests/offline";
+import { emptyOutbox } from "../library/outbox";
+import { saveQueue } from "../player/saved_queue";
 import { MenuLink } from "../pages/lists";
 import { chosenOutput, lastLogin } from "../state/preferences";
 import { keeps } from "../store/keeps";
@@ -240,15 +242,24 @@ function offersPage(name: string): boolean {
   );
 }
 
+/** Sends what signing out would erase, and says whether the home has it all. */
+async function sendEverything(): Promise<boolean> {
+  await unlessOffline(saveQueue().catch(() => {}));
+  return emptyOutbox();
+}
+
 /** The reload drops whatever the page still holds of the library. */
 async function askToSignOut(): Promise<void> {
+  const wasSent = await sendEverything();
   const kept = keeps.value.length > 0 ? ` ${t("What is kept on this device is erased.")}` : "";
-  const unsent = outbox.value.length > 0 ? ` ${t("Changes that the home lacks are lost.")}` : "";
+  const unsent = wasSent ? "" : ` ${t("Changes that the home lacks are lost.")}`;
   const later = isOffline.value
     ? ` ${t("The login ends when this browser next reaches the home.")}`
     : "";
   const text = t("To come back, this browser needs a new code.") + kept + unsent + later;
   if (!(await confirm(t("Sign out?"), text, t("Sign out")))) return;
+  // The music has played on during the question.
+  if (!(await sendEverything()) && wasSent) return askToSignOut();
   await signOut();
   lastLogin.value = chosenOutput.value = "";
   location.replace("/");
