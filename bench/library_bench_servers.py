@@ -87,10 +87,10 @@ class Server(contextlib.ExitStack):
 class Home:
     def __init__(self, server: Server) -> None:
         self.server = server
-        link = server.wait(lambda: re.search(r"Open (http://[^/]+)\S*=(\S+)\n",
-                                             server.log.read_text()))
-        self.url, self.token = f"{link[1]}/api/v1/homes", link[2]
-        self.login_url = f"{link[1]}/login?token={self.token}"
+        server.wait(lambda: "The home is up" in server.log.read_text())
+        api = json.loads((server.log.parent / "data/api").read_text())
+        self.url, self.token = f"{api['gateway']}/api/v1/homes", api["token"]
+        self.login_url = f"{api['gateway']}/login?token={self.token}"
         self.url += f"/{self.call('')['homes'][0]['id']}/"
 
     def call(self, path: str, method: str = "GET", body: bytes | None = None) -> Any:

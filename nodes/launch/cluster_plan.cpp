@@ -1,5 +1,6 @@
 #include "nodes/launch/cluster_plan.hpp"
 
+#include "messages/seal/random.hpp"
 #include "nodes/cluster/admin/edge_domain.hpp"
 #include "nodes/cluster/admin/list_signing.hpp"
 #include "nodes/cluster/roles/roles.hpp"
@@ -241,6 +242,8 @@ Result<void> Planner::add_page() {
     return port.error();
   }
   plan_.page = fmt::format("http://{}:{}", loopback, port.value());
+  plan_.page_token = to_text(seal::random_id<NodeId>());
+  HEARTH_TRY(write_file(folder_.path() / page_token_file, plan_.page_token + "\n", 0600));
   std::vector<std::string> arguments{"demo-page", "--data", folder_.path().string(), "--port",
                                      std::to_string(port.value())};
   if (has_sample_home()) {

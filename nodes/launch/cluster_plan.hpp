@@ -32,6 +32,8 @@ struct ProcessPlan {
 inline constexpr std::string_view test_ca_role = "ca";
 /// Likewise, of the process that serves the cluster's page.
 inline constexpr std::string_view page_role = "page";
+/// The file in the cluster's folder from which that process reads its token.
+inline constexpr std::string_view page_token_file = "page_token";
 
 [[nodiscard]] inline bool is_node(const ProcessPlan& process) {
   return process.role != test_ca_role && process.role != page_role;
@@ -52,7 +54,8 @@ struct ClusterPlan {
       http;  ///< Of the gateway: as in the options, but that port 0 became one of the book.
   std::string token;  ///< Opens the gateway.
   std::optional<EdgePlan> edge = {};
-  std::string page = {};  ///< The URL of the cluster's page, if it serves one. `token` opens it.
+  std::string page = {};        ///< The URL of the cluster's page, if it serves one.
+  std::string page_token = {};  ///< Opens that page, until this run ends.
 };
 
 /// Makes what is missing in `folder` and keeps what is there. `now` dates the node list.

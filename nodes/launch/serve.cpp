@@ -261,7 +261,9 @@ Result<void> announce_server(const ServerFolder& folder, const ServerEntry& self
   }
   const auto invitation = folder.invitation();
   const auto line = invitation ? invitation_text(invitation.value()) : std::string();
-  const auto shown = is_journal(STDOUT_FILENO) ? std::string() : line;
+  // Any output but a terminal may be a log. A script that asks for JSON reads it itself.
+  const bool may_show = flags.json ? !is_journal(STDOUT_FILENO) : ::isatty(STDOUT_FILENO) == 1;
+  const auto shown = may_show ? line : std::string();
   const auto port = [&self](Port which) { return std::to_string(self.port(which)); };
   const auto ports = json_array({port(Port::control), port(Port::data), port(Port::directory)});
   const auto text = flags.json ? json_object({{"host", json_text(self.address.host)},

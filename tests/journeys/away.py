@@ -2,7 +2,6 @@
 
 import contextlib
 import json
-import re
 from pathlib import Path
 
 import away_proxy
@@ -76,7 +75,7 @@ def household(work):
 
 
 def at_home(site, title):
-    link = re.search(r"http://\S+/login\?token=\w+", site.home.log.read_text())[0]
+    link = site.home.json("open", "--no-browser")["url"]
     with on_host("home"):
         return HomeApi(link).find(title)
 

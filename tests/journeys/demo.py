@@ -41,9 +41,10 @@ def demo(work):
         with step("The drill that the terminal names writes its report"):
             user.hearth(*re.search(r"hearth (drill run .*)", printed)[1].split())
             assert "region-loss-hard" in (user.folder / "out/report.html").read_text()
-        with step("A second start keeps the library and the link"):
+        with step("A second start keeps the library and the address, and has a new token"):
             user.stop()
-            assert user.start("up", "--quiet", until=DEMO_LINK)[1] == link
+            again = user.start("up", "--quiet", until=DEMO_LINK)[1]
+            assert again != link and again.split("#")[0] == link.split("#")[0]
             assert user.log.read_text().count("Making the sample library") == 1
             user.stop()
 

@@ -11,6 +11,7 @@ from pathlib import Path
 
 from clocks import clock_shift_library
 from suite import PATIENCE
+from terminal_log import TerminalProcess
 
 SOURCE = Path(__file__).resolve().parents[2]
 # Root keeps its data in /var/lib/hearth, which the machines of a journey would share.
@@ -71,11 +72,9 @@ class Machine:
 
     def start(self, *arguments, until="node.ready"):
         """Starts the long-running process, and returns the match of `until` in its output."""
-        with self.log.open("ab") as log:
-            offset = log.tell()
-            # In our process group it would get SIGHUP if the shell ended while it is suspended.
-            self.process = subprocess.Popen(self.command(*arguments), stdin=subprocess.DEVNULL,
-                                            stdout=log, stderr=log, start_new_session=True)
+        offset = self.log.stat().st_size if self.log.exists() else 0
+        # In our process group it would get SIGHUP if the shell ended while it is suspended.
+        self.process = TerminalProcess(self.command(*arguments), self.log, start_new_session=True)
 
         def printed():
             text = self.log.read_bytes()[offset:].decode(errors="replace")

@@ -3,7 +3,6 @@
 import array
 import contextlib
 import math
-import re
 import time
 import wave
 from pathlib import Path
@@ -181,7 +180,7 @@ class Journey:
         name = urlsplit(self.url).hostname.encode()
         assert at_edge.holds(name, *secrets) == {name}
         assert at_edge.path.stat().st_size > 2 * self.long_track_bytes  # In, and out again.
-        link = re.search(r"http://\S+/login\?token=\w+", self.site.home.log.read_text())[0]
+        link = self.site.home.json("open", "--no-browser")["url"]
         with Capture("home", self.site.work / "control.pcap") as control, on_host("home"):
             assert MARKER in download(HomeApi(link).find("Encore")["mediaUrl"])
         assert control.holds(*secrets) == secrets

@@ -15,6 +15,7 @@
 #include "nodes/common/support/files/files.hpp"
 #include "nodes/common/support/files/token_file.hpp"
 #include "nodes/common/support/program/ready_pipe.hpp"
+#include "nodes/launch/cluster_plan.hpp"
 #include "nodes/launch/order.hpp"
 
 #include <CLI/Config.hpp>
@@ -142,9 +143,9 @@ Error serve_cluster_page(const ClusterPageFlags& flags) {
   if (!directories) {
     return directories.error();
   }
-  const auto token = flags.is_demo
-                         ? load_or_create_token(std::filesystem::path(flags.data) / "token")
-                         : TokenFile{to_text(seal::random_id<NodeId>())};
+  const auto token =
+      flags.is_demo ? load_or_create_token(std::filesystem::path(flags.data) / up::page_token_file)
+                    : TokenFile{to_text(seal::random_id<NodeId>())};
   if (!token) {
     return token.error();
   }

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
+#include <unistd.h>
 
 namespace hearth::cli::up {
 namespace {
@@ -20,9 +21,12 @@ Three things to try:
 
 std::string links_text(const Options& options, const ClusterPlan& plan,
                        const std::vector<Running>& running) {
-  const auto page = fmt::format("{}/#{}", plan.page, plan.token);
-  const auto login = fmt::format("{}/login?token={}", gateway_url(running), plan.token);
-  auto text = fmt::format("\nHearth is up. Open {}\n", options.has_samples ? page : login);
+  const auto page = fmt::format("{}/#{}", plan.page, plan.page_token);
+  // The gateway's token outlasts this run, and any output but a terminal may be a log.
+  const auto login = ::isatty(STDOUT_FILENO) == 1
+                         ? fmt::format("Open {}/login?token={}", gateway_url(running), plan.token)
+                         : std::string("Run `hearth open` for its login link.");
+  auto text = fmt::format("\nHearth is up. {}\n", options.has_samples ? "Open " + page : login);
   if (options.drills && !options.has_samples) {
     text += fmt::format("The cluster's page is at {}\n", page);
   }

@@ -1,7 +1,6 @@
 #include "nodes/home/roles/api_login.hpp"
 
 #include "messages/seal/digest.hpp"
-#include "nodes/common/support/monitoring/journal.hpp"
 #include "nodes/common/support/network/address.hpp"
 #include "nodes/common/support/text/endpoint_text.hpp"
 
@@ -28,8 +27,8 @@ bool is_local_page(const seal::Endpoint& address, const std::vector<std::string>
 
 void print_login_link(std::string_view role, const std::string& link, std::string_view more) {
   auto line =
-      is_journal(STDOUT_FILENO)
-          ? fmt::format("Run `hearth open` for the login link of this {}.\n", role)
+      ::isatty(STDOUT_FILENO) == 0
+          ? fmt::format("The {} is up. Run `hearth open` for its login link.\n", role)
           : fmt::format("The {} is up. Open {}\n`hearth open` prints and opens this link again.\n",
                         role, link);
   line += more;

@@ -17,7 +17,7 @@ namespace hearth::cli {
 [[nodiscard]] bool is_local_page(const seal::Endpoint& address,
                                  const std::vector<std::string>& aliases);
 
-/// The link contains the token, so it goes to stdout and never through the log or into the journal.
+/// The link contains the token, so only a terminal gets it. Any other output may be a log.
 void print_login_link(std::string_view role, const std::string& link, std::string_view more = {});
 
 }  // namespace hearth::cli

@@ -17,7 +17,7 @@ from debian_root import CACHE
 from home_api import HomeApi
 from machine import SOURCE, eventually, run, step
 from suite import PATIENCE
-from tree_check import LOGIN_LINK, TreeCheck, make_library
+from tree_check import TreeCheck, make_library
 from two_lans import on_host
 
 HOST, SHELL_PORT, API_PORT = "pi", 2300, 24370
@@ -96,7 +96,8 @@ def run_arm64(work):
                 assert shell("uname -m; grep -m1 KernelPageSize /proc/1/smaps").split() == [
                     "aarch64", "KernelPageSize:", "16", "kB"]
             with step("A user's home scans, plays, makes thumbnails and transcodes confined"):
-                link = eventually(lambda: printed(log, LOGIN_LINK))[1]
+                eventually(lambda: printed(log, "The home is up"))
+                link = shell("su - ann -c '/opt/hearth/bin/hearth open --no-browser'").strip()
                 check = TreeCheck(HomeApi(link), shell, "/opt/hearth")
                 check.assert_media_works(media)
             with step("The sandbox hides other files from FFmpeg"):

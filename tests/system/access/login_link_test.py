@@ -46,33 +46,26 @@ class LoginLinkTest(unittest.TestCase):
         (self.work / "xdg-open").write_text(f"#!/bin/sh\n{script}\n")
         (self.work / "xdg-open").chmod(0o700)
 
-    def start_gateway(self, *arguments, journal=False):
-        """Returns its token, its stdout and its log."""
+    def start_gateway(self, *arguments):
+        """Returns its token and its log."""
         laptop = Person(self.cluster, self.work, "laptop")
         self.cluster.run("node", "init", "gateway", "--data", laptop.data).check_returncode()
         command = laptop.command("gateway", "--http", f"127.0.0.1:{self.port}",
                                  "--admin", f"127.0.0.1:{self.admin}", *arguments)
-        out, log = self.work / "out", self.work / "log"
-        with out.open("w") as stdout, log.open("w") as stderr:
-            status = os.fstat((stdout if journal else stderr).fileno())
-            stream = {"JOURNAL_STREAM": f"{status.st_dev}:{status.st_ino}"}
-            process = subprocess.Popen(command, env=laptop.environment | stream, stdout=stdout,
-                                       stderr=stderr)
+        log = self.work / "log"
+        with log.open("w") as output:
+            process = subprocess.Popen(command, env=laptop.environment, stdout=output,
+                                       stderr=output)
         self.addCleanup(process.wait)
         self.addCleanup(process.terminate)
         wait_for("the gateway", lambda: "node.ready" in log.read_text())
-        return (laptop.data / "token").read_text(), out.read_text(), log.read_text()
+        return (laptop.data / "token").read_text().strip(), log.read_text()
 
-    def test_the_gateway_prints_its_link_and_does_not_log_it(self):
-        token, out, log = self.start_gateway("--log-level", "debug")
-        self.assertIn(f"http://127.0.0.1:{self.port}/login?token={token}\n", out)
+    def test_a_log_gets_the_command_instead_of_the_link(self):
+        token, log = self.start_gateway("--log-level", "debug")
+        self.assertIn("The gateway is up. Run `hearth open`", log)
         self.assertNotIn(token, log)
         self.assertNotIn("The gateway is up", self.cluster.log())
-
-    def test_the_journal_gets_the_command_instead_of_the_link(self):
-        token, out, log = self.start_gateway(journal=True)
-        self.assertIn("hearth open", out)
-        self.assertNotIn(token, out + log)
 
     def test_open_succeeds_without_a_display_or_a_browser(self):
         self.assertEqual(self.hearth_open().stdout, self.link + "\n")

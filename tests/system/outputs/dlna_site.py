@@ -12,6 +12,7 @@ import unittest
 from cluster import MEDIA, PROGRAM, wait_for
 from outputs import upnp
 from suite import PATIENCE
+from terminal_log import TerminalProcess
 
 FILES = 'upnp:class derivedfrom "object.item"'
 TRACKS = 'upnp:class derivedfrom "object.item.audioItem"'
@@ -43,11 +44,10 @@ class Home:
         self.log = work / "log"
         self.environment = {**os.environ, "HOME": str(work), "XDG_RUNTIME_DIR": str(work / "run"),
                             "XDG_CONFIG_HOME": str(work / "config")}
-        with open(self.log, "wb") as log:
-            self.process = subprocess.Popen(
-                [PROGRAM, "home", "--standalone", "--media", work / "Media", "--data",
-                 work / "data", "--http", "127.0.0.1:0", *options],
-                stdout=log, stderr=log, env=self.environment)
+        self.log.unlink(missing_ok=True)
+        self.process = TerminalProcess(
+            [PROGRAM, "home", "--standalone", "--media", work / "Media", "--data", work / "data",
+             "--http", "127.0.0.1:0", *options], self.log, env=self.environment)
 
     def __enter__(self):
         wait_for("the home", lambda: self.process.poll() is not None or

@@ -13,6 +13,7 @@ import unittest
 
 from cluster import ALBUM, PROGRAM, wait_for
 from suite import PATIENCE, long_only
+from terminal_log import TerminalProcess
 
 OK, USAGE, NOT_FOUND, CONFLICT, AUTH, UNREACHABLE, DEGRADED = 0, 2, 3, 4, 5, 6, 7
 
@@ -43,10 +44,10 @@ class Machine:
         return self.run(*arguments, "--data", self.data, code=code)
 
     def start(self, *arguments, until, program=None):
-        with open(self.folder / "log", "wb") as log:
-            self.process = subprocess.Popen(
-                [program or self.program, *map(str, arguments), "--data", self.data],
-                env=self.environment, stdin=subprocess.DEVNULL, stdout=log, stderr=log)
+        (self.folder / "log").unlink(missing_ok=True)
+        self.process = TerminalProcess(
+            [program or self.program, *map(str, arguments), "--data", self.data],
+            self.folder / "log", env=self.environment)
         return self.said(until)
 
     def said(self, pattern):

@@ -53,7 +53,8 @@ class ReadyFileTest(unittest.TestCase):
                 host, port = address.rsplit(":", 1)
                 socket.create_connection((host, int(port)), timeout=PATIENCE).close()
         self.assertTrue(self.cluster.home()["online"])
-        self.assertIn(f"{ready['gateway']}/login?token={ready['token']}", self.cluster.log())
+        self.assertIn("Hearth is up. Run `hearth open`", self.cluster.log())
+        self.assertNotIn(ready["token"], self.cluster.log())
 
     def test_it_is_written_again_after_a_restart_and_goes_with_a_clean_end(self):
         self.cluster.start()

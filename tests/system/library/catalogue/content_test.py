@@ -102,7 +102,7 @@ class Standalone(Relayed):
             command += ["--media", folder]
         with open(self.log_file, "wb") as log:
             self.process = subprocess.Popen(command, stdout=log, stderr=log, env=self.environment)
-        wait_for("the login link", lambda: "/login?token=" in self.log())
+        wait_for("the home", lambda: "The home is up" in self.log())
         return self
 
     @property
