@@ -6,11 +6,13 @@ import * as owner from "./owner_steps.mjs";
 const heading = (page, name) => page.getByRole("heading", { level: 1, name }).waitFor();
 const library = (page) => page.getByRole("navigation", { name: "Main" }).waitFor();
 
-async function chooseFolder(page, link, path) {
+/** `place` is where the phone may add folders later. */
+async function chooseFolder(page, link, path, place) {
   await page.goto(link);
   await page.getByLabel("type a folder's path").fill(path);
   // A container suggests all of /media, which would leave no second folder to add.
   for (const box of await page.getByRole("checkbox", { name: /^\// }).all()) await box.uncheck();
+  if (place) await page.getByLabel(`Let my phone add folders in ${place}`).check();
   await button(page, "Continue").click();
   await heading(page, "Phones on this wifi");
 }

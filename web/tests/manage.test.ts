@@ -27,7 +27,7 @@ test("the first run offers the usual roots, and the computer allows another", as
   await pc.getByRole("navigation", { name: "Main" }).waitFor();
   await go(pc, "#/settings/library");
   const usual = pc.getByLabel("Let my phone add folders in /mnt", { exact: true });
-  assert.ok(await usual.isChecked());
+  assert.ok(!(await usual.isChecked()), "the first run allows no place unasked");
   await pc.getByLabel("Another place").fill(site.media);
   await button(pc, "Allow these places").click();
   await says(pc, "The places are saved.");

@@ -148,7 +148,7 @@ def use_container(work, media):
         with step("A desktop opens the link in the log, and goes through the first run"):
             link = eventually(compose.setup_link)
             assert link.startswith(f"{ORIGIN}/login?token="), link
-            desktop("chooseFolder", link, "/media/Music")
+            desktop("chooseFolder", link, "/media/Music", "/media")
             invitation = desktop("letPhonesIn")
             desktop("move", "Continue", "From anywhere")
             desktop("move", "Skip for now", "Keep it running")

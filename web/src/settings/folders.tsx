@@ -107,11 +107,10 @@ export function Folders({ setup, missing = [], submit, onSaved }: FoldersProps) 
     ...new Set([...setup.folders, ...setup.suggestions, ...(setup.disks ?? [])]),
   ]);
   const [chosen, setChosen] = useState(setup.folders.length ? setup.folders : setup.suggestions);
-  // The first run offers the usual places for disks, until some have been chosen.
+  // The first run offers the usual places for disks. They may hold anything, so none is ticked.
   const asksForRoots = setup.firstRun && !setup.rootsFixedBy;
   const [roots, setRoots] = useState<string[]>();
-  const isUndecided = !setup.folders.length && !setup.roots?.length;
-  const chosenRoots = roots ?? (isUndecided ? setup.rootSuggestions : setup.roots) ?? [];
+  const chosenRoots = roots ?? setup.roots ?? [];
   const fixed = setup.fixedFolders ?? [];
   const tick = (path: string, isOn: boolean) => {
     setOffered((all) => [...new Set([...all, path])]);
