@@ -4,7 +4,7 @@ hearth_layer(machines FOLDER actors
   SOURCES
     access/access_machine.cpp access/credentials.cpp access/grant_log.cpp access/grant_rules.cpp
     access/viewers.cpp
-    access/proofs.cpp
+    access/persons.cpp access/proofs.cpp
     access/login_requests.cpp access/rights.cpp access/screen_policy.cpp
     chain/account_chain.cpp chain/chain_follower.cpp
     client/account_decision.cpp client/client_homes.cpp client/client_machine.cpp
@@ -115,7 +115,7 @@ hearth_layer(machines FOLDER actors
   HEADERS
     access/access_machine.hpp access/credentials.hpp access/grant_log.hpp access/grant_rules.hpp
     access/viewers.hpp
-    access/proofs.hpp
+    access/persons.hpp access/proofs.hpp
     access/login_requests.hpp access/rights.hpp access/screen_policy.hpp
     chain/account_chain.hpp chain/chain_follower.hpp
     client/account_decision.hpp client/account_wishes.hpp client/client_machine.hpp

@@ -58,7 +58,7 @@ def import_cpu_s(home: Home, work: Path) -> tuple[int, float]:
 
     songs = list(collection.all_of(home, "tracks"))[::2]
     write_library(work / "Library.xml", songs)
-    home.call("persons", "POST", b'{"name": "Mover"}')
+    home.call("persons", "POST", b'{"name": "Mover", "everything": true}')
     home.server.wait_until_quiet()
     before = home.server.cpu_s() + children_s()
     report = subprocess.check_output(

@@ -90,7 +90,7 @@ def measure(work: Path) -> None:
         add_distance(cluster)
         for name, flags in RENDERER_FLAGS.items():
             with gmediarender(network.enter("radio"), work, name, *flags) as recording:
-                hearth(cluster, "visit", "start", "--interface", "lan")
+                hearth(cluster, "visit", "start", "--everything", "--interface", "lan")
                 times = [seconds_until_sound(cluster, tracks.pop(), name, recording)
                          for _ in range(RUNS)]
                 hearth(cluster, "visit", "end")

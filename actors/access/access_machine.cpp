@@ -4,6 +4,7 @@
 #include "actors/access/grant_log.hpp"
 #include "actors/access/grant_rules.hpp"
 #include "actors/access/login_requests.hpp"
+#include "actors/access/persons.hpp"
 #include "actors/access/proofs.hpp"
 #include "actors/access/viewers.hpp"
 #include "actors/directory/guess_limit.hpp"
@@ -115,28 +116,8 @@ class AccessMachine::Impl {
             .creators = creator != nullptr ? lineage_of(*creator) : std::vector<GrantId>()};
   }
 
-  [[nodiscard]] Result<Grant> draft_person(const std::string& name,
-                                           const std::vector<ItemId>& folders,
-                                           const AccessStep& step) const {
-    const auto* known = find_person(name);
-    if (const auto checked = check_folders(folders, known, step.context.find_item); !checked) {
-      return checked.error();
-    }
-    if (known == nullptr &&
-        log_.of({}, GrantKind::person).size() >= grants_max(GrantKind::person)) {
-      return Error{ErrorCode::limit_reached, ""};
-    }
-    auto person = known != nullptr ? *known
-                                   : Grant{.id = key_.id_of_person(name),
-                                           .kind = GrantKind::person,
-                                           .name = visible_name(name),
-                                           .created_at_ms = step.now_ms()};
-    if (const auto named = check_new_name(person.name); !named) {
-      return named.error();
-    }
-    person.person = person.name;
-    person.folders = folders;
-    return person;
+  [[nodiscard]] PersonDrafts drafts(const AccessStep& step) const {
+    return {log_, key_, step.context};
   }
 
   Result<Grant> put(Result<Grant> grant, const AccessStep& step) {
@@ -144,28 +125,6 @@ class AccessMachine::Impl {
       step.appends.push_back(log_.record({{grant.value()}, {}}));
     }
     return grant;
-  }
-
-  /// Assigns `grant` to the person in `holder`, if any. Returns the person's record if it is new.
-  Result<Grants> give_to(const GrantHolder& holder, Grant& grant, const AccessStep& step) const {
-    if (holder.person.empty()) {
-      return Grants();
-    }
-    if (const auto* known = find_person(holder.person)) {
-      grant.person = known->name;
-      return Grants();
-    }
-    auto person = draft_person(holder.person, holder.folders, step);
-    if (!person) {
-      return person.error();
-    }
-    grant.person = person.value().name;
-    if (holder.folders.empty()) {
-      // A typo in a name must not open the whole library, so copy a similar person's folders.
-      person.value().folders =
-          similar_person(grant.person, log_.of({}, GrantKind::person)).value_or(Grant{}).folders;
-    }
-    return only(person);
   }
 
   /// Stores `grant` and any new family members (`persons`), and removes the grants `replaced`, in
@@ -200,7 +159,7 @@ class AccessMachine::Impl {
   }
 
   Result<Grants> create(Grant grant, const GrantHolder& holder, const AccessStep& step) {
-    const auto given = give_to(holder, grant, step);
+    const auto given = drafts(step).give_to(holder, grant);
     return only_with_secret(given ? add(grant, step, given.value()) : given.error());
   }
 
@@ -298,8 +257,8 @@ class AccessMachine::Impl {
     const auto kind = waiting->is_app ? GrantKind::app_password : GrantKind::login;
     auto login = draft(kind, step.caller, step);
     HEARTH_TRY(answer_request(waiting->grant, command.lifetime_s, login));
-    HEARTH_TRY_VALUE(new_persons, give_to(command.holder, login, step));
-    const auto added = add(login, step, new_persons);
+    HEARTH_TRY(drafts(step).give_to(command.holder, login));
+    const auto added = add(login, step, {});
     waiting->login = added ? login.id : GrantId{};
     return only(added);
   }
@@ -309,6 +268,13 @@ class AccessMachine::Impl {
       return Error{ErrorCode::not_allowed, "only the owner of a home can create links"};
     }
     auto link = draft(GrantKind::link, step.caller, step);
+    if (!step.question.app.is_zero()) {
+      const auto* app = log_.find(step.question.app);
+      if (app == nullptr) {
+        return unknown_credential();
+      }
+      link.creators = lineage_of(*app);
+    }
     link.expires_at_ms = expiry_of(link, command.lifetime_s);
     link.hides_originals = command.hides_originals;
     HEARTH_TRY_VALUE(item, step.context.find_item(command.item));
@@ -328,7 +294,7 @@ class AccessMachine::Impl {
   }
 
   Result<Grants> decide(const SetPerson& command, const AccessStep& step) {
-    return only(put(draft_person(command.name, command.folders, step), step));
+    return only(put(drafts(step).draft(command), step));
   }
 
   /// Only validates the name and finds the person. The library erases their playlists and history.

@@ -60,6 +60,8 @@ struct AccessContext {
   std::function<Grant(const Grant&, bool is_approved)> updated = {};
   /// Sets a grant's `lost` (its items that are gone) and `doubts` (files that a link won't serve).
   std::function<void(Grant&)> add_findings = {};
+  /// Whether the library keeps playlists, marks or history for this account.
+  std::function<bool(const AccountId&)> has_data = [](const AccountId&) { return false; };
 };
 
 /// AccessMachine decides who may create, use and revoke a home's grants, such as logins, share

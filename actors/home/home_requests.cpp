@@ -329,7 +329,8 @@ AccessContext HomeMachine::access_context(Instant now) const {
       [this](Grant& grant) {
         grant.lost = library_->lost_by(grant);
         grant.doubts = library_->doubts(grant, family_scopes());
-      }};
+      },
+      [this](const AccountId& id) { return !library_->personal().log().of(id).is_empty(); }};
 }
 
 /// Whether a login or share link is still valid, given its account and the device that made it. One

@@ -1,6 +1,7 @@
 #include "actors/home/served_caller.hpp"
 
 #include "actors/access/credentials.hpp"
+#include "actors/access/persons.hpp"
 #include "messages/home/library_question.hpp"
 
 #include <algorithm>
@@ -34,9 +35,11 @@ Result<AccessCaller> served_by(const LibraryQuestion& question, AccessCaller cal
   if (!caller.rights.is_owner() || !change->is_import()) {
     return Error{ErrorCode::not_allowed, "only the owner may import for another person"};
   }
-  if (!family_of(caller, access)(account_of_person(change->person))) {
-    return Error{ErrorCode::not_found, "there is no such person: add them first"};
+  std::vector<Grant> persons;
+  for (const auto& name : access.persons()) {
+    persons.push_back({.name = name});
   }
+  HEARTH_TRY(person_named(change->person, persons));
   caller.person = change->person;
   return caller;
 }

@@ -16,8 +16,10 @@ namespace hearth::home {
 
 /// GrantHolder says whose a new grant is. The default value is the caller.
 struct GrantHolder {
-  std::string person = {};           ///< A name. A person who is new is added.
-  std::vector<ItemId> folders = {};  ///< Of a person who is new. One who exists keeps theirs.
+  std::string person = {};  ///< A name. An unknown one is refused, except by `AddTv`.
+  /// With these two, `AddTv` adds a person who is new, as `SetPerson` does.
+  std::vector<ItemId> folders = {};
+  bool is_same_person = false;
   friend bool operator==(const GrantHolder&, const GrantHolder&) = default;
 };
 
@@ -82,6 +84,8 @@ struct ConfirmLink {
 struct SetPerson {
   std::string name = {};
   std::vector<ItemId> folders = {};  ///< Empty: the whole library.
+  /// A new person gets the data of a removed one of this name. Without it, that is `in_use`.
+  bool is_same_person = false;
   friend bool operator==(const SetPerson&, const SetPerson&) = default;
 };
 
@@ -197,6 +201,8 @@ struct AccessQuestion {
   /// own API sets this, so it does not travel.
   bool in_lan = false;
   ChangeId nonce = {};  ///< Random. A retry with the same nonce takes effect once.
+  /// The app password for which a gateway asks. It becomes the creator of a new link.
+  GrantId app = {};
 
   /// Null if it is another command.
   template <class Command>

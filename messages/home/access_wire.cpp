@@ -21,6 +21,7 @@ struct AccessWriter {
   void give_to(const GrantHolder& holder) const {
     wire.person = holder.person;
     wire.folders = holder.folders;
+    wire.with_created = holder.is_same_person;
   }
   void name_viewers(AccessAction action, const GrantId& tv) const {
     name(action, GrantKind::screen);
@@ -64,7 +65,7 @@ struct AccessWriter {
   }
   void operator()(const SetPerson& command) const {
     name(create, GrantKind::person);
-    give_to({command.name, command.folders});
+    give_to({command.name, command.folders, command.is_same_person});
   }
   void operator()(const ErasePerson& command) const {
     name(erase, GrantKind::person);
@@ -131,8 +132,12 @@ Result<AccessCommand> wire_viewers(const ManageAccess& wire) {
   return Error{ErrorCode::not_allowed, "each member of the family decides this for themselves"};
 }
 
+GrantHolder wire_holder(const ManageAccess& wire) {
+  return {wire.person, wire.folders, wire.with_created};
+}
+
 Result<AccessCommand> wire_creation(const ManageAccess& wire) {
-  const GrantHolder holder{wire.person, wire.folders};
+  const auto holder = wire_holder(wire);
   switch (wire.grant_kind) {
     case GrantKind::link:
       if (!wire.person.empty()) {
@@ -141,7 +146,7 @@ Result<AccessCommand> wire_creation(const ManageAccess& wire) {
       return {CreateLink{wire.item, wire.lifetime_s, wire.hides_originals}};
     case GrantKind::app_password: return {CreateAppPassword{wire.name, holder}};
     case GrantKind::invitation: return {CreateInvitation{holder}};
-    case GrantKind::person: return {SetPerson{wire.person, wire.folders}};
+    case GrantKind::person: return {SetPerson{wire.person, wire.folders, wire.with_created}};
     case GrantKind::screen: return {AddTv{wire.name, holder}};
     case GrantKind::login:
     case GrantKind::request: break;
@@ -180,7 +185,7 @@ Result<AccessCommand> wire_command(const ManageAccess& wire) {
     case check: return {CheckGrant{wire.grant}};
     case redeem: return {RedeemInvitation{wire.grant, wire.secret, wire.name}};
     case request: return {RequestApproval{wire.code, wire.name, is_for_app, wire.source}};
-    case approve: return {ApproveCode{wire.code, {wire.person, wire.folders}, wire.lifetime_s}};
+    case approve: return {ApproveCode{wire.code, wire_holder(wire), wire.lifetime_s}};
     case collect: return {CollectApproval{wire.grant, wire.secret, is_for_app}};
     case amend: return {AmendLink{wire.grant, wire.name, wire.lifetime_s}};
     case confirm: return {ConfirmLink{wire.grant, wire.digest}};
@@ -196,6 +201,9 @@ HEARTH_DEFINE_SPECIAL_MEMBERS(AccessCommand);
 ManageAccess to_wire(const AccessQuestion& question) {
   ManageAccess wire{.nonce = question.nonce};
   std::visit(AccessWriter{wire}, question.command);
+  if (question.is<CreateLink>()) {
+    wire.grant = question.app;
+  }
   return wire;
 }
 
@@ -204,7 +212,11 @@ Result<AccessQuestion> from_wire(const ManageAccess& wire) {
   if (!command) {
     return command.error();
   }
-  return AccessQuestion{.command = std::move(command.value()), .nonce = wire.nonce};
+  AccessQuestion question{.command = std::move(command.value()), .nonce = wire.nonce};
+  if (question.is<CreateLink>()) {
+    question.app = wire.grant;
+  }
+  return question;
 }
 
 std::uint64_t feature_needed(const AccessQuestion& question) {

@@ -46,6 +46,12 @@ std::string process_environment(const char* name) {
   return value == nullptr ? "" : value;
 }
 
+void add_person_option(CLI::App& command, std::string& person, const std::string& help) {
+  command.add_option("--person", person, help)->check([](const std::string& name) {
+    return std::string(name.empty() ? "the name is empty: leave the flag out for yourself" : "");
+  });
+}
+
 void add_gateway_choice(CLI::App& command, ConnectionOptions& connection) {
   command.add_option("--to", connection.to, "URL of the gateway or home (HEARTH_TO)");
   command.add_option("--token-file", connection.token_file, "File with its token (HEARTH_TOKEN)");

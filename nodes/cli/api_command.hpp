@@ -25,6 +25,10 @@ using ApiAction = std::function<Result<void>(const ApiClient&, const LibraryOpti
 CLI::App* add_api_command(CLI::App& parent, Invocation& invocation, const ApiCommand& command,
                           ApiAction action);
 
+/// Adds --person. It refuses an empty name, such as a script's unset variable, which would
+/// otherwise stand for the owner.
+void add_person_option(CLI::App& command, std::string& person, const std::string& help);
+
 /// Adds the flags that name a running gateway or home.
 void add_gateway_choice(CLI::App& command, ConnectionOptions& connection);
 

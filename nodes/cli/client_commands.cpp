@@ -167,7 +167,7 @@ void add_import_command(CLI::App& group, Invocation& invocation) {
   command->add_option("--password-file", *password_file, "File with its password, or - for stdin");
   command->add_flag("--nfo", given->reads_nfo, "Take the watched marks and positions of NFO files")
       ->excludes(source);
-  command->add_option("--person", given->person, "Whose data it is [yours]");
+  add_person_option(*command, given->person, "Whose data it is [yours]");
   command->add_flag("--preview,--dry-run", given->is_preview, "Only say what matches");
 }
 

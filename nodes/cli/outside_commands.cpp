@@ -2,6 +2,7 @@
 
 #include "messages/base/text.hpp"
 #include "nodes/cli/account/secret_input.hpp"
+#include "nodes/cli/api_command.hpp"
 #include "nodes/cli/lan/item_lookup.hpp"
 #include "nodes/cli/lan/lan_command.hpp"
 
@@ -220,7 +221,7 @@ void add_scrobble_commands(const OutsideGroup& scrobble) {
       "status", "Show where plays go, and how many wait", scrobble_lines,
       [](const auto& api, const auto& given) { return api.get(scrobble_path(given)); });
   for (auto* command : {on, off, status}) {
-    command->add_option("--person", flags.person, "A member of the family [the owner]");
+    add_person_option(*command, flags.person, "A member of the family [the owner]");
   }
   scrobble
       .add("server", "Name a compatible server. Everybody then gives a token for it",

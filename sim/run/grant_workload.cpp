@@ -215,7 +215,7 @@ void GrantWorkload::keep(GrantRecord draft, const home::CreateLink& asked,
                             "gives a grant another lifetime than was asked for");
   }
   if (draft.person != nullptr && draft.person->removal.is_asked) {
-    return;  // If its question came after the removal, it has added the person again.
+    return;  // If it is a TV that came after the removal, it has added the person again.
   }
   draft.grant = grant;
   draft.linked = {false, {asked.item}};

@@ -20,7 +20,7 @@ PersonRecord& Persons::draw(SimNode& home) {
     }
   }
   all_.push_back({.home = &home, .name = fmt::format("Person {}", all_.size())});
-  if (home.up() && people_.random().chance(0.7)) {
+  if (home.up()) {
     limit(all_.back());
   }
   return all_.back();

@@ -192,6 +192,7 @@ def continue_on_wifi(site, root, url):
         logins = site.home.json("login", "ls", *site.trust)
         assert [each.get("person") for each in logins if each.get("lanOnly")] == ["Ben"], logins
 
+    site.home.hearth("person", "add", "Ben", "--everything", *site.trust)
     with firefox("guest", site.work / "firefox", root) as browser:
         browser.open(site.home.json("login", "invite", "--person", "Ben", *site.trust)["url"])
         browser.click("button", "Sign in")

@@ -36,7 +36,7 @@ def evening_of_two(home, tv, media):
     with step("The owner and a child each begin an episode on their phones, and allow the TV"):
         home.hearth("renderer", "stop", "--on", "Den")
         home.hearth("person", "add", "Kim", "--folder", media / "Films/Tales")
-        for name, flags in (("Owner", ()), ("Kim", ("--person", "Kim"))):
+        for name, flags in (("Owner", ("--owner",)), ("Kim", ("--person", "Kim"))):
             tv("allow", name, home.json("login", "invite", *flags)["url"])
             tv("watchOnPhone", name, episodes[name])
     for name, episode in episodes.items():

@@ -128,6 +128,7 @@ class Household:
         assert PASSWORD.encode() not in kept
 
     def from_itunes(self):
+        self.ask("person", "add", "Ben", "--everything")
         made = self.ask("app-password", "create", "Phone", "--person", "Ben")
         self.bens_app = {"u": made["user"], "p": made["password"]}
         tracks = [{"Name": title, "Artist": artist, "Album": album, "Total Time": 2700,

@@ -42,7 +42,7 @@ def leave_database(work: Path, server: str) -> None:
         ending.callback(pc.stop)
         pc.start("home", "--standalone", "--lan", "lo", "--media", media, until="node.ready")
         pc.run("library", "rescan")
-        pc.run("person", "add", "Ben")
+        pc.run("person", "add", "Ben", "--everything")
         for _ in range(2):
             pc.run("personal", "import", old / file, "--user", "ann")
             pc.run("personal", "import", old / file, "--user", "ben", "--person", "Ben")

@@ -31,6 +31,7 @@ export async function addPerson(page, name) {
   await openSettings(page, "People");
   await button(page, "Add a person").click();
   await page.getByLabel("Name", { exact: true }).fill(name);
+  await page.getByLabel("They see everything").check();
   await button(page.getByRole("dialog"), "Add").click();
   await page.getByRole("img", { name: "QR code that signs a phone in" }).waitFor();
   return page.getByRole("textbox", { name: "Sign-in link" }).inputValue();

@@ -68,7 +68,7 @@ def sign_in(site, tv, phone):
     eventually(lambda: site.home.hearth("person", "add", "Mia", "--folder", "Kids", *site.trust))
     eventually(lambda: tv.call("System.getPublicSystemInfo"))
     asked = tv.call("Authentication.initiateQuickConnect")
-    phone("signIn", site.invitation())
+    phone("signIn", site.home.json("login", "invite", "--owner", *site.trust)["url"])
     assert "Until" in phone("approve", asked["Code"], "Mia")
     assert tv.call("Authentication.getQuickConnectState", secret=asked["Secret"])["Authenticated"]
     tv.token = tv.call("Authentication.authenticateWithQuickConnect",

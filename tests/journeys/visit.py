@@ -72,7 +72,7 @@ class Visit:
             assert len(self.server.search('upnp:class derivedfrom "object.item"').objects) == 6
 
         assert not upnp.discover(FRIENDS_LAN["tv"], patience=1.5), "DLNA is on without a visit"
-        self.start("--allow", FRIENDS_LAN["tv"])
+        self.start("--everything", "--allow", FRIENDS_LAN["tv"])
         eventually(is_scanned)
         self.diary = self.server.item("Diary")
         assert not is_dead(self.diary.url)

@@ -40,7 +40,7 @@ class Household:
         self.pc.hearth("library", "rescan")
 
     def sign_in(self):
-        self.phones = {"Ann": eventually(lambda: self.servers.phone(self.pc)),
+        self.phones = {"Ann": eventually(lambda: self.servers.phone(self.pc, "--owner")),
                        "Ben": self.servers.phone(self.pc, "--person", "Ben")}
 
     def ids(self, phone):
@@ -81,9 +81,9 @@ class Household:
 
     @step("After the day's backup a phone is stolen, and revoked with all that it made")
     def lose_a_phone(self):
-        stolen = self.servers.phone(self.pc)
+        stolen = self.servers.phone(self.pc, "--owner")
         link = stolen.call("links", "POST", {"item": self.ids(stolen)["Dawn"]})["mediaUrl"]
-        app = stolen.call("app-passwords", "POST", {"name": "Thief"})
+        app = stolen.call("app-passwords", "POST", {"name": "Thief", "owner": True})
         ping = f"/rest/ping?u={app['user']}&p={app['password']}&v=1.16.1&c=x&f=json"
         self.revoked = [
             stolen.is_refused,

@@ -17,20 +17,21 @@ using testing::DrawnFields;
 /// One of each type, in the order of the variant.
 std::vector<AccessCommand> draw_access_commands(DrawnFields& draw) {
   const auto kind = static_cast<GrantKind>(draw.below(7));
-  const GrantHolder holder{draw.text(), draw.ids()};
-  return {
-      ListGrants{kind}, RevokeGrant{kind, draw.id(), draw.flag()}, CreateInvitation{holder},
-      CreateAppPassword{draw.text(), holder}, ApproveCode{draw.text(), holder, draw.below(9)},
-      CreateLink{draw.id(), draw.below(9), draw.flag()},
-      AmendLink{draw.id(), draw.text(), draw.below(9)}, ConfirmLink{draw.id(), draw.below(9)},
-      SetPerson{draw.text(), draw.ids()}, ErasePerson{draw.text()}, AddTv{draw.text(), holder},
-      ListViewers{draw.id()}, AddViewer{draw.id()}, RemoveViewer{draw.id()}, CheckGrant{draw.id()},
-      // The token of a request is shown with `PollApproval`.
-      VerifyToken{kind == GrantKind::request ? GrantKind::link : kind, draw.id(), draw.text()},
-      VerifyPassword{draw.text(), draw.text(), draw.text()}, VerifyItemId{draw.id()},
-      RedeemInvitation{draw.id(), draw.text(), draw.text()},
-      RequestApproval{draw.text(), draw.text(), draw.flag(), draw.text()},
-      PollApproval{draw.id(), draw.text()}, CollectApproval{draw.id(), draw.text(), draw.flag()}};
+  const GrantHolder holder{draw.text(), draw.ids(), draw.flag()};
+  return {ListGrants{kind}, RevokeGrant{kind, draw.id(), draw.flag()}, CreateInvitation{holder},
+          CreateAppPassword{draw.text(), holder}, ApproveCode{draw.text(), holder, draw.below(9)},
+          CreateLink{draw.id(), draw.below(9), draw.flag()},
+          AmendLink{draw.id(), draw.text(), draw.below(9)}, ConfirmLink{draw.id(), draw.below(9)},
+          SetPerson{draw.text(), draw.ids(), draw.flag()}, ErasePerson{draw.text()},
+          AddTv{draw.text(), holder}, ListViewers{draw.id()}, AddViewer{draw.id()},
+          RemoveViewer{draw.id()}, CheckGrant{draw.id()},
+          // The token of a request is shown with `PollApproval`.
+          VerifyToken{kind == GrantKind::request ? GrantKind::link : kind, draw.id(), draw.text()},
+          VerifyPassword{draw.text(), draw.text(), draw.text()}, VerifyItemId{draw.id()},
+          RedeemInvitation{draw.id(), draw.text(), draw.text()},
+          RequestApproval{draw.text(), draw.text(), draw.flag(), draw.text()},
+          PollApproval{draw.id(), draw.text()},
+          CollectApproval{draw.id(), draw.text(), draw.flag()}};
 }
 
 TEST(AccessWire, EveryCommandComesBackFromItsBytesAndNeverFromTheLan) {
@@ -89,7 +90,7 @@ ErrorCode earlier_refusal(const ManageAccess& wire) {
   return changes_link && kind != GrantKind::link ? ErrorCode::not_found : ErrorCode::none;
 }
 
-/// Keeps the fields that release 0.6 reads for the action and the kind.
+/// Keeps the fields that a home reads for the action and the kind.
 ManageAccess without_strays(const ManageAccess& wire) {
   using enum AccessAction;
   ManageAccess kept{.action = wire.action, .nonce = wire.nonce};
@@ -118,7 +119,7 @@ ManageAccess without_strays(const ManageAccess& wire) {
   keep(&ManageAccess::grant_kind,
        is({list, create, revoke, verify, amend, confirm}) || (is({request, collect}) && is_app));
   keep(&ManageAccess::grant,
-       is({revoke, verify, check, redeem, collect, amend, confirm}) && !is_password);
+       is_link || (is({revoke, verify, check, redeem, collect, amend, confirm}) && !is_password));
   keep(&ManageAccess::name, is({redeem, request, amend}) || is_password ||
                                 creates(GrantKind::app_password) || creates(GrantKind::screen));
   keep(&ManageAccess::item, is_link);
@@ -129,7 +130,7 @@ ManageAccess without_strays(const ManageAccess& wire) {
   keep(&ManageAccess::source, is({request}));
   keep(&ManageAccess::person, has_holder || is({erase}));
   keep(&ManageAccess::folders, has_holder);
-  keep(&ManageAccess::with_created, is({revoke}));
+  keep(&ManageAccess::with_created, has_holder || is({revoke}));
   keep(&ManageAccess::digest, is({confirm}));
   keep(&ManageAccess::hides_originals, is_link);
   return kept;

@@ -12,6 +12,17 @@ from suite import PATIENCE
 OK, USAGE, NOT_FOUND, CONFLICT, AUTH, UNREACHABLE, TRY_AGAIN = 0, 2, 3, 4, 5, 6, 75
 
 
+def holder_flags(ask, flags):
+    """Completes the flags of a command that makes a login or an app password. It adds the person of
+    --person if they are new, and otherwise names the owner. `ask` returns a command's JSON."""
+    known = {each["name"].casefold() for each in ask("person", "ls")}
+    if "--person" not in flags:
+        return [*flags, "--owner"] if known else list(flags)
+    if (name := flags[flags.index("--person") + 1]).casefold() not in known:
+        ask("person", "add", name, "--everything")
+    return list(flags)
+
+
 class Person:
     """The commands of one device, which has a data folder of its own."""
 

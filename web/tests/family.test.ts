@@ -225,6 +225,9 @@ test("a person's folders are changed, and their name cannot be added twice", asy
   await button(pc, "Add a person").click();
   await pc.getByLabel("Name", { exact: true }).fill("mia");
   await confirm(pc, "Add");
+  await says(pc, "Choose at least one folder, or the whole library.");
+  await pc.getByLabel("They see everything").check();
+  await confirm(pc, "Add");
   await says(pc, "There is a person of this name already.");
   await pc.getByLabel("Name", { exact: true }).fill("Ben");
   await confirm(pc, "Add");
@@ -247,6 +250,7 @@ test("a person's folders are changed, and their name cannot be added twice", asy
 test("a name that is nearly another person's is confirmed first", async () => {
   await button(pc, "Add a person").click();
   await pc.getByLabel("Name", { exact: true }).fill("Benn");
+  await pc.getByLabel("They see everything").check();
   await confirm(pc, "Add");
   await says(pc, "Did you mean Ben?");
   await confirm(pc, "Cancel");
@@ -273,12 +277,33 @@ test("the owner erases a person's data", async () => {
   assert.deepEqual(await viewOf(mia, "playlists"), []);
 });
 
+test("with a family, each sign-in asks for whom it is, and says what they see", async () => {
+  const whom = pc.getByLabel("For whom");
+  for (const [page, code] of [
+    ["tv-apps", "Code on the TV"],
+    ["phone", "enter the code"],
+  ] as const) {
+    await go(pc, `#/settings/${page}`);
+    await whom.getByRole("option", { name: "Mia" }).waitFor({ state: "attached" });
+    await pc.getByLabel(code).fill("ABCDEF");
+    await button(pc, "Approve").click();
+    await says(pc, "Choose for whom it is.");
+  }
+  assert.equal(await button(pc, "Show a QR code").getAttribute("aria-disabled"), "true");
+  await whom.selectOption({ label: "Mia" });
+  await says(pc, "Sees only Films");
+  await whom.selectOption({ label: "Me" });
+  await says(pc, "has your rights");
+  await inspect(pc, "for-whom");
+});
+
 test("a tab that is left open does not pass its queue to the next person", async () => {
   const first = await signIn(await open(await invite(pc, "Me")), "Laptop");
   await find(first, "Kapitel 10");
   await plays(first);
   await button(first, "Pause").click();
   await button(pc, "Revoke Laptop").waitFor();
+  assert.equal(await pc.getByLabel("For whom").inputValue(), "", "the next code is nobody's yet");
   const invitation = await invite(pc, "Ben");
   const second = await first.context().newPage();
   await second.goto(invitation);
@@ -312,7 +337,7 @@ test("a tab that is left open does not pass its queue to the next person", async
   await first.context().close();
 });
 
-test("revoking a login offers to end what it has created", async () => {
+test("a login is revoked first, and then the app asks about what it has created", async () => {
   const lost = await signIn(await open(await invite(pc, "Me"), phone), "Lost phone");
   const other = await open(site.url);
   await other.getByLabel("Name of this device").fill("Television");
@@ -335,11 +360,15 @@ test("revoking a login offers to end what it has created", async () => {
   await button(lost, "Create link").click();
   const link = await valueOf(lost, "Link");
   await button(pc, "Revoke Lost phone").click();
-  const named = pc.getByRole("dialog").locator(".entries .title");
-  await pc.getByLabel("Revoke these too").check();
-  assert.deepEqual(await named.allTextContents(), ["Television", "First Light", "Car"]);
-  await inspect(pc, "revoke-created");
   await confirm(pc, "Revoke");
+  await button(pc, "Keep them").waitFor();
+  await lost.reload();
+  await says(lost, "its login was revoked");
+  const named = pc.getByRole("dialog").locator(".entries .title");
+  assert.deepEqual(await named.allTextContents(), ["Television", "First Light", "Car"]);
+  assert.equal(await pc.locator("dialog .primary, dialog button:focus").count(), 0);
+  await inspect(pc, "revoke-created");
+  await confirm(pc, "Revoke these too, as for a lost phone");
   await says(pc, "Lost phone and all that it created are revoked.");
   await other.reload();
   await says(other, "its login was revoked");
@@ -350,6 +379,7 @@ test("revoking a login offers to end what it has created", async () => {
 });
 
 test("removing a person signs their phone out", async () => {
+  await ask(mia, `${home}/playlists`, "POST", { name: "Mine" });
   await go(pc, "#/settings/persons");
   await button(pc, "Remove Mia").click();
   await confirm(pc, "Remove");
@@ -357,6 +387,27 @@ test("removing a person signs their phone out", async () => {
   await mia.reload();
   await says(mia, "its login was revoked");
   await mia.context().close();
+});
+
+test("a removed person's data goes only to somebody who is said to be the same", async () => {
+  const addMia = async (answer: string) => {
+    await button(pc, "Add a person").click();
+    await pc.getByLabel("Name", { exact: true }).fill("Mia");
+    await pc.getByLabel("They see everything").check();
+    await confirm(pc, "Add");
+    await says(pc, "Is this the same Mia?");
+    await inspect(pc, "person-same");
+    await button(pc, answer).click();
+    const page = await signIn(await open(await valueOf(pc, "Sign-in link"), phone), "Phone");
+    const names = (await viewOf(page, "playlists")).map(({ title }) => title);
+    await page.context().close();
+    await button(pc, "Remove Mia").click();
+    await confirm(pc, "Remove");
+    await button(pc, "Remove Mia").waitFor({ state: "hidden" });
+    return names;
+  };
+  assert.deepEqual(await addMia("Yes, give them back"), ["Mine"]);
+  assert.deepEqual(await addMia("No, erase them"), []);
 });
 
 test("with a full disk the music plays on, says so once, and saves its queue later", async () => {

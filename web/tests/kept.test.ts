@@ -156,6 +156,7 @@ test("after a lost cookie the store waits for its person, and another sees none 
   await says(page, /This device is offline|does not answer/);
   assert.equal(await page.getByText("Tides").count(), 0);
   await setLine(phone, "open");
+  await api("persons", "POST", { name: "Ben", everything: true });
   await enter(phone, "Ben");
   await go(page, "#/kept");
   await says(page, "is locked");
@@ -286,6 +287,7 @@ test("a revocation erases a store that is locked for want of its cookie", async 
 
 test("what a person may no longer see leaves their phone", async () => {
   const portal = await named("Portal");
+  await api("persons", "POST", { name: "Kid", everything: true });
   await enter(phone, "Kid");
   await keepWhole(page, album, portal);
   await api("persons", "POST", { name: "Kid", folders: [portal.parent] });

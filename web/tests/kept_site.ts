@@ -128,11 +128,9 @@ export async function named(title: string): Promise<Item> {
 }
 
 export async function enter({ page }: Phone, person?: string): Promise<void> {
-  await signIn(
-    page,
-    (await api<LoginInvitation>("logins/invitations", "POST", { person })).url,
-    "Phone",
-  );
+  const holder = person ? { person } : { owner: true };
+  const { url } = await api<LoginInvitation>("logins/invitations", "POST", holder);
+  await signIn(page, url, "Phone");
 }
 
 export async function signedInPhone(person?: string): Promise<Phone> {

@@ -20,7 +20,7 @@ export const tv = await open(new URL("/tv", site.login).href, { width: 1280, hei
 const owner = await signIn(await blank(), site.homeLogin);
 await tv.locator("#code").waitFor();
 const code = await tv.innerText("#code");
-await ask(owner, "screens", "POST", { code, household: true, person: "Kim", folders: [] });
+await ask(owner, "screens", "POST", { code, household: true, person: "Kim" });
 await owner.context().close();
 
 /** A page of Kim's without the app, which would save places of its own. */

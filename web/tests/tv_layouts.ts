@@ -9,7 +9,7 @@ export async function checkTvLayouts(page: Page): Promise<void> {
   await ask(page, "screens", "POST", {
     code: await tv.innerText("#code"),
     household: true,
-    folders: [],
+    everything: true,
   });
   for (const [tab, awaited] of Object.entries({
     Home: "Language",

@@ -35,6 +35,8 @@ longTest("a renderer takes over the queue, and is controlled from the page", asy
 
 test("a visit shows the chosen folder, until it is ended", async () => {
   await go(page, "#/settings/visit");
+  await button(page, "Start the visit").click();
+  await says(page, "Choose at least one folder, or the whole library.");
   await button(page, "Open Music").click();
   await page.getByRole("checkbox", { name: "Märchen" }).check();
   await inspect(page, "visit-start");

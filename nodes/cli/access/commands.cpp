@@ -74,9 +74,13 @@ class GrantCommands {
 
   CLI::App* add_for_person(const ApiCommand& command, GrantRequest request, GrantText text) {
     auto* added = add(command, request, text);
-    added->add_option_function<std::string>(
+    auto* person = added->add_option_function<std::string>(
         "--person", [flags = flags_](const std::string& name) { flags->person = name; },
-        "For this family member, with their own playlists and no right to manage [the owner]");
+        "For this family member, with their own playlists and no right to manage");
+    added
+        ->add_flag("--owner", flags_->is_for_owner,
+                   "With the owner's rights. A home without persons needs no such flag")
+        ->excludes(person);
     return added;
   }
 
@@ -162,15 +166,18 @@ void add_person_commands(CLI::App& app, Invocation& invocation) {
     added->add_option("name", persons.flags().words, "The person's name")->required();
     return added;
   };
-  for (auto* command : {add_named({"add", "Add a person"}, add_person, person_text),
-                        add_named({"limit", "Replace the folders that a person sees"}, limit_person,
-                                  person_text)}) {
-    command
-        ->add_option(
-            "--folder", persons.flags().folders,
-            "A folder that they see, by path or id. Repeat it for more [the whole library]")
-        ->allow_extra_args(false);
+  auto* add = add_named({"add", "Add a person"}, add_person, person_text);
+  auto* limit =
+      add_named({"limit", "Replace the folders that a person sees"}, limit_person, person_text);
+  for (auto* command : {add, limit}) {
+    auto* folder = command->add_option("--folder", persons.flags().folders,
+                                       "A folder that they see, by path or id. Repeat it for more");
+    folder->allow_extra_args(false);
+    command->add_flag("--everything", persons.flags().has_everything, "They see the whole library")
+        ->excludes(folder);
   }
+  add->add_flag("--same-person", persons.flags().is_same_person,
+                "They were removed, and get their playlists and history back");
   persons.add({"ls", "List the persons and their folders"}, list_persons, persons_text)
       ->alias("list");
   add_named({"remove", "Remove a person, with their logins and app passwords"}, revoke_grant,

@@ -1,5 +1,6 @@
 #include "nodes/cli/access/grant_requests.hpp"
 
+#include "actors/access/persons.hpp"
 #include "messages/base/ids.hpp"
 #include "messages/base/names.hpp"
 #include "messages/base/result.hpp"
@@ -33,25 +34,16 @@ std::string grants_path(const GrantCall& call, const std::string& home) {
   return fmt::format("/homes/{}/{}", percent_encoded(home), call.noun.path);
 }
 
-/// What the home knows of a typed name.
-struct PersonLookup {
-  bool is_known = false;
-  std::string similar;  ///< The name that may have been meant, if any.
-
-  [[nodiscard]] std::string offer() const {
-    return similar.empty() ? "" : fmt::format(" (did you mean \"{}\"?)", printable(similar));
+/// Error: `not_found`, which names the persons.
+Result<home::Grant> find_person(const GrantCall& call, const std::string& home,
+                                const std::string& name) {
+  HEARTH_TRY(check_new_name(trimmed_name(name)));
+  HEARTH_TRY_VALUE(listed, call.api.get("/homes/" + home + "/persons"));
+  std::vector<home::Grant> persons;
+  for (const auto& each : list_at(listed, "persons")) {
+    persons.push_back({.name = text_at(each, "name")});
   }
-};
-
-Result<PersonLookup> find_person(const GrantCall& call, const std::string& home,
-                                 const std::string& name) {
-  const auto listed = call.api.get("/homes/" + home + "/persons?like=" + percent_encoded(name));
-  if (!listed) {
-    return listed.error();
-  }
-  const auto found = match_by_name(list_at(listed.value(), "persons").get<std::vector<Json>>(),
-                                   name, [](const Json& each) { return text_at(each, "name"); });
-  return PersonLookup{!found.empty(), text_at(listed.value(), "similar")};
+  return home::person_named(name, persons);
 }
 
 /// A script is never asked a question.
@@ -59,53 +51,15 @@ bool can_ask_user(const GrantCall& call) {
   return !call.options.json && ::isatty(STDIN_FILENO) == 1;
 }
 
-Result<void> confirm_new_person(const std::string& name, const PersonLookup& lookup) {
-  if (agrees(fmt::format("There is no person \"{}\"{}.\nAdd a new person who sees the whole "
-                         "library? [y/N] ",
-                         printable(name), lookup.offer()))) {
-    return {};
-  }
-  return Error{ErrorCode::not_found, "nobody was added: see `hearth person ls`"};
-}
-
-/// Tells a script's user what the person sees whom it has added.
-void mention_new_person(const GrantCall& call, const std::string& home, const std::string& name,
-                        const PersonLookup& lookup) {
-  const auto listed = call.api.get("/homes/" + home + "/persons");
-  const auto persons = listed ? list_at(listed.value(), "persons") : Json::array();
-  const bool is_limited = std::any_of(persons.begin(), persons.end(), [&](const Json& each) {
-    return text_at(each, "name") == name && !list_at(each, "folders").empty();
-  });
-  fmt::print(stderr, "{} is a new person{} and sees {}. See `hearth person limit --help`.\n",
-             printable(name), lookup.offer(),
-             is_limited ? "only the folders of " + printable(lookup.similar) : "the whole library");
-}
-
-/// A mistyped name would make a new person, so a user at a terminal confirms it first.
 Result<Json> post_for_person(const GrantCall& call, const std::string& home, const char* tail,
                              Json body) {
-  if (!call.flags.person) {
-    return call.api.send("POST", grants_path(call, home) + tail, body);
+  if (call.flags.person) {
+    HEARTH_TRY(find_person(call, home, *call.flags.person));  // A gateway of 0.9 names nobody.
+    body["person"] = *call.flags.person;
+  } else if (call.flags.is_for_owner) {
+    body["owner"] = true;
   }
-  const auto& name = *call.flags.person;
-  const auto lookup = find_person(call, home, name);
-  if (!lookup) {
-    return lookup.error();
-  }
-  const bool is_new = !lookup.value().is_known;
-  const bool asks = is_new && check_new_name(trimmed_name(name)) && can_ask_user(call);
-  if (const auto agreed = asks ? confirm_new_person(name, lookup.value()) : Result<void>();
-      !agreed) {
-    return agreed.error();
-  }
-  body["person"] = name;
-  auto created = call.api.send("POST", grants_path(call, home) + tail, body);
-  // The home adds a person only together with the grant, and with a similar person's folders.
-  if (created && is_new &&
-      !(asks && call.api.send("POST", "/homes/" + home + "/persons", {{"name", name}}))) {
-    mention_new_person(call, home, text_at(created.value(), "person"), lookup.value());
-  }
-  return created;
+  return post_with_word(call.api, grants_path(call, home) + tail, std::move(body), "owner");
 }
 
 Result<Json> post_to_home(const GrantCall& call, const char* tail, const Json& body) {
@@ -230,22 +184,21 @@ Result<std::string> folder_id(const ApiClient& api, const Json& homes, const std
 Result<Json> set_person(const GrantCall& call, bool is_new) {
   const auto name = typed_words(call);
   HEARTH_TRY_VALUE(home, choose_home(call.api, call.options.home));
-  HEARTH_TRY_VALUE(lookup, find_person(call, home, name));
-  if (lookup.is_known == is_new) {
-    return is_new ? Error{ErrorCode::name_taken,
-                          fmt::format(
-                              "there is a person \"{}\" already: see `hearth person limit --help`",
-                              name)}
-                  : Error{ErrorCode::not_found,
-                          fmt::format("there is no person \"{}\"{}: see `hearth person ls`", name,
-                                      lookup.offer())};
+  const auto known = find_person(call, home, name);
+  if (known && is_new) {
+    return Error{
+        ErrorCode::name_taken,
+        fmt::format("there is a person \"{}\" already: see `hearth person limit --help`", name)};
   }
-  if (is_new && call.flags.folders.empty() && !lookup.similar.empty() && can_ask_user(call)) {
-    HEARTH_TRY(confirm_new_person(name, lookup));
+  if (!known && !(is_new && known.error().code == ErrorCode::not_found)) {
+    return known.error();
   }
   HEARTH_TRY_VALUE(folders, folder_ids(call.api, home, call.flags.folders));
-  HEARTH_TRY_VALUE(person, call.api.send("POST", grants_path(call, home),
-                                         {{"name", name}, {"folders", folders}}));
+  Json body{{"name", name}, {"folders", folders}, {"everything", call.flags.has_everything}};
+  if (call.flags.is_same_person) {
+    body["samePerson"] = true;
+  }
+  HEARTH_TRY_VALUE(person, post_with_word(call.api, grants_path(call, home), body, "samePerson"));
   return with_folder_paths(call, home, std::move(person));
 }
 
@@ -269,32 +222,44 @@ Json created_by(const GrantCall& call, const std::string& home, const std::strin
   return created;
 }
 
-/// Revokes `grant`. It ends what a login or an app has created too, if the user wants that.
+/// Revokes `grant` at once. Only then does it ask whether to end what a login or app has created.
 Result<Json> revoke(const GrantCall& call, Json grant) {
   const auto home = text_at(grant, "home");
   const auto id = text_at(grant, "id");
-  bool with_created = call.flags.with_created;
-  if (const auto created = std::string_view(call.noun.word) == login_noun.word ||
-                                   std::string_view(call.noun.word) == app_password_noun.word
-                               ? created_by(call, home, id)
-                               : Json::array();
-      !created.empty()) {
-    with_created =
-        with_created || (can_ask_user(call) && ::isatty(STDERR_FILENO) == 1 &&
-                         agrees(fmt::format("This {} has created:\n{}End these too? [y/N] ",
-                                            call.noun.word, created_lines(created))));
-    grant[with_created ? "ended" : "created"] = created;
-  }
   const auto path = grants_path(call, home) + '/' + percent_encoded(id);
-  if (auto done = call.api.send("DELETE", path + (with_created ? "?withCreated=true" : ""));
-      !done) {
-    return done;
+  const std::string_view word = call.noun.word;
+  const bool creates = word == login_noun.word || word == app_password_noun.word;
+  bool with_created = call.flags.with_created;
+  if (!with_created) {
+    HEARTH_TRY(call.api.send("DELETE", path));
+  }
+  const auto created = creates ? created_by(call, home, id) : Json::array();
+  if (!with_created && !created.empty() && can_ask_user(call) && ::isatty(STDERR_FILENO) == 1) {
+    with_created = agrees(fmt::format("The {} is revoked. It has created:\n{}End these too? [y/N] ",
+                                      call.noun.word, created_lines(created)));
+  }
+  if (with_created) {
+    HEARTH_TRY(call.api.send("DELETE", path + "?withCreated=true"));
+  }
+  if (!created.empty()) {
+    grant[with_created ? "ended" : "created"] = created;
   }
   grant["revoked"] = true;
   return grant;
 }
 
 }  // namespace
+
+Result<Json> post_with_word(const ApiClient& api, const std::string& path, Json body,
+                            const char* word) {
+  auto answer = api.send("POST", path, body);
+  if (answer ||
+      !answer.error().detail.starts_with(fmt::format("\"{}\" in the body is not known", word))) {
+    return answer;
+  }
+  body.erase(word);
+  return api.send("POST", path, body);
+}
 
 Result<Json> folder_ids(const ApiClient& api, const std::string& home,
                         const std::vector<std::string>& typed) {

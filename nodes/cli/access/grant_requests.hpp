@@ -30,7 +30,10 @@ struct GrantFlags {
   bool is_for_lan = false;
   bool is_for_vpn = false;
   std::optional<std::string> person;
+  bool is_for_owner = false;
   std::vector<std::string> folders;
+  bool has_everything = false;
+  bool is_same_person = false;
   bool with_created = false;
 };
 
@@ -45,6 +48,11 @@ struct GrantCall {
 [[nodiscard]] Result<Json> create_app_password(const GrantCall& call);
 [[nodiscard]] Result<Json> invite_browser(const GrantCall& call);
 [[nodiscard]] Result<Json> approve_code(const GrantCall& call);
+
+/// Posts `body`, in which a true `word` asks for more than the default. A gateway or home of 0.9
+/// does not know the word, but gives that much unasked, so it gets the body without it.
+[[nodiscard]] Result<Json> post_with_word(const ApiClient& api, const std::string& path, Json body,
+                                          const char* word);
 
 /// The item ids of folders that are typed as ids, paths in the library or paths on the home's disk.
 [[nodiscard]] Result<Json> folder_ids(const ApiClient& api, const std::string& home,

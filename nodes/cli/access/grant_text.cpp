@@ -33,6 +33,10 @@ std::string expiry_note(const Json& grant) {
   return grant.contains("expiresAt") ? " until " + time_at(grant, "expiresAt") : "";
 }
 
+std::string holder_note(const Json& grant) {
+  return grant.contains("person") ? " as " + shown_at(grant, "person") : "";
+}
+
 std::string user_note(const Json& grant) {
   return (grant.contains("user") ? " (user " + shown_at(grant, "user") + ")" : "") +
          (grant.contains("person") ? " (for " + shown_at(grant, "person") + ")" : "") +
@@ -71,12 +75,12 @@ std::string invitation_text(const GrantNoun& /*noun*/, const Json& invitation) {
   const auto url = shown_at(invitation, "url");
   return fmt::format("{}{}\nOpen this on the phone within 10 minutes. It signs in one browser{}.\n",
                      ::isatty(STDOUT_FILENO) == 1 ? account::qr_text(url) : "", url,
-                     invitation.contains("person") ? " as " + shown_at(invitation, "person") : "");
+                     holder_note(invitation));
 }
 
 std::string approved_text(const GrantNoun& /*noun*/, const Json& login) {
-  return fmt::format("\"{}\" is signed in{}. To undo that, run `hearth {} revoke {}`.\n",
-                     label_of(login), expiry_note(login),
+  return fmt::format("\"{}\" is signed in{}{}. To undo that, run `hearth {} revoke {}`.\n",
+                     label_of(login), holder_note(login), expiry_note(login),
                      login.contains("user") ? "app-password" : "login", shown_at(login, "id"));
 }
 
@@ -166,8 +170,8 @@ std::string persons_text(const GrantNoun& noun, const Json& persons) {
 
 std::string removed_text(const GrantNoun& /*noun*/, const Json& person) {
   return fmt::format(
-      "{} is removed and signed out everywhere. Adding the name again brings their playlists "
-      "back, unless you erase them with `hearth person erase`.\n",
+      "{} is removed and signed out everywhere. Their playlists and history are kept for `hearth "
+      "person add --same-person`, until you run `hearth person erase`.\n",
       label_of(person));
 }
 

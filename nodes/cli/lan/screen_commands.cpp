@@ -1,3 +1,4 @@
+#include "actors/access/persons.hpp"
 #include "messages/base/names.hpp"
 #include "messages/base/result.hpp"
 #include "nodes/cli/access/grant_requests.hpp"
@@ -24,9 +25,10 @@ struct ScreenFlags {
   std::string name;
   std::string length = "4h";
   bool is_household = false;
-  std::string person = "Family";
+  std::string person{home::tv_person};
   std::vector<std::string> folders;
-  bool has_all_folders = false;
+  bool has_everything = false;
+  bool is_same_person = false;
 };
 
 using ScreenRequest = Result<Json> (*)(const ApiClient&, const ScreenFlags&);
@@ -71,16 +73,18 @@ LanLines screen_lines(const Json& answer) {
 Result<Json> approve_household_tv(const ApiClient& api, const ScreenFlags& flags) {
   Json body{
       {"code", flags.word}, {"name", flags.name}, {"household", true}, {"person", flags.person}};
-  if (flags.has_all_folders || !flags.folders.empty()) {
+  if (flags.has_everything || !flags.folders.empty()) {
     HEARTH_TRY_VALUE(home, choose_home(api, ""));
     HEARTH_TRY_VALUE(folders, folder_ids(api, home, flags.folders));
     body["folders"] = folders;
   }
-  auto added = api.send("POST", "/screens", body);
-  if (!added && added.error().detail.ends_with("the folders that the TV sees")) {
-    return Error{added.error().code, added.error().detail + " with --folder or --all-folders"};
+  if (flags.has_everything) {
+    body["everything"] = true;
   }
-  return added;
+  if (flags.is_same_person) {
+    body["samePerson"] = true;
+  }
+  return post_with_word(api, "/screens", std::move(body), "everything");
 }
 
 Result<Json> approve_screen(const ApiClient& api, const ScreenFlags& flags) {
@@ -179,9 +183,14 @@ void add_approval_flags(CLI::App& approve, ScreenFlags& flags) {
                                     "A folder of that person, if they are new. Repeat it for more");
   folder->allow_extra_args(false)->needs(household);
   approve
-      .add_flag("--all-folders", flags.has_all_folders, "That new person sees the whole library")
+      .add_flag("--everything,--all-folders", flags.has_everything,
+                "That new person sees the whole library")
       ->needs(household)
       ->excludes(folder);
+  approve
+      .add_flag("--same-person", flags.is_same_person,
+                "That person was removed, and gets their playlists and history back")
+      ->needs(household);
 }
 
 }  // namespace

@@ -1,3 +1,4 @@
+#include "nodes/cli/access/grant_requests.hpp"
 #include "nodes/cli/lan/commands.hpp"
 #include "nodes/cli/lan/item_lookup.hpp"
 #include "nodes/cli/lan/lan_command.hpp"
@@ -17,6 +18,7 @@ namespace {
 
 struct VisitFlags {
   std::vector<std::string> folders;
+  bool has_everything = false;
   std::string length = "12h";
   std::string interface = "auto";
   std::string name;
@@ -64,6 +66,10 @@ Result<Json> start_visit(const ApiClient& api, const VisitFlags& flags) {
   if (!seconds) {
     return seconds.error();
   }
+  if (flags.folders.empty() && !flags.has_everything) {  // A gateway of 0.9 would show everything.
+    return Error{ErrorCode::value_invalid,
+                 "name the folders that the visit shows, or show all your homes with --everything"};
+  }
   auto homes = flags.folders.empty() ? Json::object() : api.get("/homes");
   if (!homes) {
     return homes;
@@ -77,12 +83,15 @@ Result<Json> start_visit(const ApiClient& api, const VisitFlags& flags) {
     const auto& [home, item] = found.value();
     folders.push_back(item.empty() ? home : fmt::format("{}:{}", home, item));
   }
-  return api.send("POST", "/visit",
-                  {{"folders", folders},
-                   {"seconds", seconds.value()},
-                   {"interface", flags.interface},
-                   {"name", flags.name},
-                   {"allow", flags.devices}});
+  Json body{{"folders", folders},
+            {"seconds", seconds.value()},
+            {"interface", flags.interface},
+            {"name", flags.name},
+            {"allow", flags.devices}};
+  if (flags.has_everything) {
+    body["everything"] = true;
+  }
+  return post_with_word(api, "/visit", std::move(body), "everything");
 }
 
 Result<Json> allow_devices(const ApiClient& api, const VisitFlags& flags) {
@@ -116,7 +125,9 @@ void add_visit_commands(CLI::App& app, Invocation& invocation) {
     return add_lan_command(*group, invocation, {name, help, false}, ask, describe);
   };
   auto* start = add("start", "Appear as a DLNA server in this network", start_visit);
-  start->add_option("folders", flags->folders, "HOME:FOLDER, HOME or FOLDER [all of your homes]");
+  auto* folders = start->add_option("folders", flags->folders, "HOME:FOLDER, HOME or FOLDER");
+  start->add_flag("--everything", flags->has_everything, "Show the whole of all your homes")
+      ->excludes(folders);
   start->add_option("--for", flags->length, "How long, up to 30d")->capture_default_str();
   start->add_option("--interface", flags->interface, "Network interface")->capture_default_str();
   start->add_option("--name", flags->name, "The name that devices show");

@@ -88,7 +88,8 @@ Result<Json> window_link(const Connection& home, const std::string& kind) {
   }
   if (kind == "phone") {
     const auto id = choose_home(api, "");
-    return id ? api.send("POST", "/homes/" + id.value() + "/logins/invitations", {{"lan", true}})
+    return id ? api.send("POST", "/homes/" + id.value() + "/logins/invitations",
+                         {{"lan", true}, {"owner", true}})
               : id.error();
   }
   if (kind != "tv") {
@@ -108,7 +109,7 @@ Result<Json> approve_tv(const Connection& home, const std::string& code) {
   }
   return ApiClient(home).send(
       "POST", "/screens",
-      {{"code", code}, {"name", "Demo TV"}, {"household", true}, {"folders", Json::array()}});
+      {{"code", code}, {"name", "Demo TV"}, {"household", true}, {"everything", true}});
 }
 
 }  // namespace

@@ -2,6 +2,7 @@
 
 #include "actors/access/credentials.hpp"
 #include "actors/access/grant_rules.hpp"
+#include "actors/access/persons.hpp"
 #include "messages/base/names.hpp"
 #include "messages/base/result.hpp"
 #include "messages/directory/pairing_code.hpp"
@@ -9,6 +10,7 @@
 #include "nodes/home/api/item_json.hpp"
 #include "nodes/home/api/json_body.hpp"
 #include "nodes/home/api/library_arguments.hpp"
+#include "storage/input/bounded_json.hpp"
 
 #include <algorithm>
 #include <array>
@@ -41,6 +43,10 @@ Error with_remedy(const Error& error, const AccessQuestion& question, GrantKind 
       }
       return {error.code,
               fmt::format("no {} has this id: it may have been revoked already", noun_for(kind))};
+    case ErrorCode::in_use:
+      return question.is<home::SetPerson>()
+                 ? home::name_has_data(question.as<home::SetPerson>()->name)
+                 : error;
     case ErrorCode::pairing_unknown:
       return {error.code,
               "no browser or TV app shows this code: check it, or get a new one, as a code lasts "
@@ -114,6 +120,7 @@ Result<AccessQuestion> read_link(const GrantRequest& asked) {
 Result<AccessQuestion> read_code(const GrantRequest& asked) {
   HEARTH_TRY_VALUE(body, json_body(asked.request, {{"code", JsonMember::Type::text, true},
                                                    {"person"},
+                                                   {"owner", JsonMember::Type::flag},
                                                    {"expiresInS", JsonMember::Type::number}}));
   const auto code = directory::read_pairing_code(body.value("code", "")).value_or("");
   if (code.empty()) {
@@ -126,8 +133,9 @@ Result<AccessQuestion> read_code(const GrantRequest& asked) {
 }
 
 Result<AccessQuestion> read_app_password(const GrantRequest& asked) {
-  HEARTH_TRY_VALUE(body,
-                   json_body(asked.request, {{"name", JsonMember::Type::text, true}, {"person"}}));
+  HEARTH_TRY_VALUE(body, json_body(asked.request, {{"name", JsonMember::Type::text, true},
+                                                   {"person"},
+                                                   {"owner", JsonMember::Type::flag}}));
   const auto name = trimmed_name(body.value("name", ""));
   HEARTH_TRY(check_new_name(name));
   HEARTH_TRY_VALUE(person, read_person(body, "person"));
@@ -135,35 +143,25 @@ Result<AccessQuestion> read_app_password(const GrantRequest& asked) {
 }
 
 Result<AccessQuestion> read_invitation(const GrantRequest& asked) {
-  HEARTH_TRY_VALUE(body, json_body(asked.request, {{"lan", JsonMember::Type::flag}, {"person"}}));
+  HEARTH_TRY_VALUE(body, json_body(asked.request, {{"lan", JsonMember::Type::flag},
+                                                   {"person"},
+                                                   {"owner", JsonMember::Type::flag}}));
   HEARTH_TRY_VALUE(person, read_person(body, "person"));
   return AccessQuestion{.command = home::CreateInvitation{{person}},
                         .in_lan = body.value("lan", false)};
 }
 
 Result<AccessQuestion> read_limits(const GrantRequest& asked) {
-  const auto body = json_body(asked.request, {{"name", JsonMember::Type::text, true},
-                                              {"folders", JsonMember::Type::texts},
-                                              {"everything", JsonMember::Type::flag}});
-  if (!body) {
-    return body.error();
+  HEARTH_TRY_VALUE(body, json_body(asked.request, {{"name", JsonMember::Type::text, true},
+                                                   {"folders", JsonMember::Type::texts},
+                                                   {"everything", JsonMember::Type::flag},
+                                                   {"samePerson", JsonMember::Type::flag}}));
+  HEARTH_TRY_VALUE(name, read_person(body, "name"));
+  HEARTH_TRY_VALUE(folders, person_folders(body));
+  if (!folders) {
+    return folders_or_everything();
   }
-  std::vector<ItemId> folders;
-  for (const auto& text : body.value().value("folders", std::vector<std::string>())) {
-    const auto folder = item_of(text);
-    if (!folder || folders.size() == home::person_folders_max) {
-      return Error{ErrorCode::value_invalid, "folders takes the item ids of at most 64 folders"};
-    }
-    folders.push_back(folder.value());
-  }
-  if (body.value().value("everything", folders.empty()) != folders.empty()) {
-    return Error{ErrorCode::value_invalid, "give either some folders, or everything as true"};
-  }
-  const auto name = read_person(body.value(), "name");
-  if (!name) {
-    return name.error();
-  }
-  return AccessQuestion{home::SetPerson{name.value(), std::move(folders)}};
+  return AccessQuestion{home::SetPerson{name, *folders, body.value("samePerson", false)}};
 }
 
 Result<AccessQuestion> read_erasure(const GrantRequest& asked) {
@@ -384,25 +382,55 @@ void ask_for_grants(media::MediaSource& library, const NodeId& home, const Grant
       });
 }
 
-/// An invitation needs an address. The home is asked for its own first, because the invitation
-/// would also add its person and displace an older one.
-void invite_if_reachable(media::MediaSource& library, const NodeId& home, const GrantWriter& writer,
-                         const http::ExchangePtr& exchange) {
-  const auto invite = [&library, home, writer, exchange](const Result<home::AccessShown>& listed) {
+/// Whether `question` creates a login or an app password, which is a person's or the owner's.
+bool needs_holder(const AccessQuestion& question) {
+  return question.is<home::CreateInvitation, home::ApproveCode, home::CreateAppPassword>();
+}
+
+/// A name that is missing must not give a child the owner's rights. This is checked here, because a
+/// gateway of 0.9 has no word for the owner, and a home of 0.9 adds a person whom it does not know.
+Result<void> check_holder(const http::Request& request, const std::vector<home::Grant>& persons) {
+  HEARTH_TRY_VALUE(body,
+                   input::parse_json<nlohmann::json>(request.body.empty() ? "{}" : request.body));
+  const bool is_for_owner = body.value("owner", false);
+  if (body.contains("person")) {
+    if (is_for_owner) {
+      return Error{ErrorCode::value_invalid, "give either a person, or owner as true"};
+    }
+    HEARTH_TRY(home::person_named(body.value("person", ""), persons));
+  } else if (!is_for_owner && home::has_family(persons)) {
+    return Error{ErrorCode::value_invalid,
+                 fmt::format("say for whom this is: name one of {} with --person, or give the "
+                             "owner's rights with --owner (in JSON, \"person\" or \"owner\": true)",
+                             home::person_names(persons))};
+  }
+  return {};
+}
+
+/// Asks for the persons first. That answer also has the home's address, which an invitation needs,
+/// and which is checked now because the invitation would displace an older one.
+void ask_for_holder(media::MediaSource& library, const NodeId& home, const GrantWriter& writer,
+                    const http::ExchangePtr& exchange) {
+  const auto create = [&library, home, writer, exchange](const Result<home::AccessShown>& listed) {
     if (!listed) {
       exchange->respond(writer.response_to(listed.error()));
-    } else if (const auto& url = listed.value().public_url;
-               url.starts_with("https://") || url.starts_with("http://")) {
-      ask_for_grants(library, home, writer, exchange);
-    } else {
+      return;
+    }
+    const auto& url = listed.value().public_url;
+    if (writer.route.kind == GrantKind::invitation && writer.lan_url.empty() &&
+        !url.starts_with("https://") && !url.starts_with("http://")) {
       exchange->respond(
           http::problem(409, "https_off",
                         "the home has no public address yet: run `hearth https on` at the home, "
                         "and wait until `hearth https status` says that it is ready, or start "
                         "the home with --lan auto for phones in its own network"));
+    } else if (const auto named = check_holder(exchange->request(), listed.value().grants)) {
+      ask_for_grants(library, home, writer, exchange);
+    } else {
+      exchange->respond(http::problem_of(named.error()));
     }
   };
-  library.manage(home, {home::ListGrants{GrantKind::login}}, invite);
+  library.manage(home, {home::ListGrants{GrantKind::person}}, create);
 }
 
 }  // namespace
@@ -430,8 +458,8 @@ void add_grant_routes(http::Router& router, const ApiContext& context,
       const auto query = http::Query::parse(request.query);
       const GrantWriter writer{route,   question, urls_for(context, request, home),
                                current, lan_url,  query ? query->find("like").value_or("") : ""};
-      if (route.kind == GrantKind::invitation && lan_url.empty()) {
-        invite_if_reachable(context.library, home, writer, exchange);
+      if (needs_holder(question)) {
+        ask_for_holder(context.library, home, writer, exchange);
       } else {
         ask_for_grants(context.library, home, writer, exchange);
       }

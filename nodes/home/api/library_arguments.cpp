@@ -2,6 +2,7 @@
 
 #include "messages/base/limits.hpp"
 #include "messages/base/text.hpp"
+#include "messages/home/access_messages.hpp"
 #include "messages/home/views.hpp"
 #include "nodes/common/http/problem.hpp"
 #include "nodes/common/http/text.hpp"
@@ -12,6 +13,7 @@
 #include <charconv>
 #include <fmt/format.h>
 #include <limits>
+#include <nlohmann/json.hpp>
 #include <utility>
 #include <vector>
 
@@ -169,6 +171,28 @@ Result<ItemId> item_of(const std::string& text) {
     return *item;
   }
   return Error{ErrorCode::item_unknown, "no item has this id"};
+}
+
+Error folders_or_everything() {
+  return {ErrorCode::value_invalid,
+          "either choose some folders, or give the whole library with --everything (in JSON, "
+          "\"everything\": true)"};
+}
+
+Result<std::optional<std::vector<ItemId>>> person_folders(const nlohmann::json& body) {
+  std::vector<ItemId> folders;
+  for (const auto& text : body.value("folders", std::vector<std::string>())) {
+    const auto folder = item_of(text);
+    if (!folder || folders.size() == home::person_folders_max) {
+      return Error{ErrorCode::value_invalid, "folders takes the item ids of at most 64 folders"};
+    }
+    folders.push_back(folder.value());
+  }
+  const bool is_everything = body.value("everything", false);
+  if (is_everything && !folders.empty()) {
+    return folders_or_everything();
+  }
+  return is_everything || !folders.empty() ? std::optional(folders) : std::nullopt;
 }
 
 Result<std::uint32_t> number_in(const http::Query& query, std::string_view name,

@@ -8,6 +8,8 @@
 
 #include <cstdint>
 #include <functional>
+#include <nlohmann/json_fwd.hpp>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -22,6 +24,11 @@ namespace hearth::gateway {
 [[nodiscard]] Result<NodeId> home_of(const http::PathValues& values);
 /// Error: `item_unknown`.
 [[nodiscard]] Result<ItemId> item_of(const std::string& text);
+/// The `folders` that a checked body gives a person. The list is empty for `everything`, and there
+/// is none if the body gives neither. Error: `value_invalid`.
+[[nodiscard]] Result<std::optional<std::vector<ItemId>>> person_folders(const nlohmann::json& body);
+/// The error for a request that needs either some folders or the word for the whole library.
+[[nodiscard]] Error folders_or_everything();
 /// The number called `name`, or zero if it is absent. Error: `value_invalid`.
 [[nodiscard]] Result<std::uint32_t> number_in(const http::Query& query, std::string_view name,
                                               std::uint32_t least, std::uint32_t most);

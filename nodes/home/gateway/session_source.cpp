@@ -56,6 +56,18 @@ void SessionSource::ask(const NodeId& home, const home::LibraryQuestion& questio
   });
 }
 
+void SessionSource::ask_as(const home::GrantId& grant, const NodeId& home,
+                           const home::LibraryQuestion& question,
+                           media::Reply<home::LibraryAnswer> reply) {
+  if (const auto* access = std::get_if<home::AccessQuestion>(&question)) {
+    auto named = *access;
+    named.app = grant;
+    ask(home, named, std::move(reply));
+  } else {
+    ask(home, question, std::move(reply));
+  }
+}
+
 std::shared_ptr<media::MediaStream> SessionSource::open(const media::Fetch& fetch,
                                                         media::StreamConsumer& consumer) {
   const auto paths = paths_.of(fetch.home);

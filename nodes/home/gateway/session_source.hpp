@@ -26,11 +26,8 @@ class SessionSource final : public media::MediaSource {
   void ask(const NodeId& home, const home::LibraryQuestion& question,
            media::Reply<home::LibraryAnswer> reply) override;
   /// A home verifies for a device only the grants of that device's account, which have its scope.
-  void ask_as(const home::GrantId& /*grant*/, const NodeId& home,
-              const home::LibraryQuestion& question,
-              media::Reply<home::LibraryAnswer> reply) override {
-    ask(home, question, std::move(reply));
-  }
+  void ask_as(const home::GrantId& grant, const NodeId& home, const home::LibraryQuestion& question,
+              media::Reply<home::LibraryAnswer> reply) override;
   std::shared_ptr<media::MediaStream> open(const media::Fetch& fetch,
                                            media::StreamConsumer& consumer) override;
   std::optional<home::Item> recall(const NodeId& home, const ItemId& item,

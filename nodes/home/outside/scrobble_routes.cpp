@@ -2,6 +2,7 @@
 
 #include "actors/access/access_machine.hpp"
 #include "actors/access/credentials.hpp"
+#include "actors/access/persons.hpp"
 #include "nodes/common/http/problem.hpp"
 #include "nodes/common/http/uri.hpp"
 #include "nodes/home/api/account_thread.hpp"
@@ -42,19 +43,15 @@ void find_listener(const ScrobbleContext& context, const home::AccessCaller& cal
     reply(Error{ErrorCode::not_allowed, "only the owner may name a person"});
     return;
   }
-  const auto find =
-      [reply, account = home::account_of_person(*person)](const Result<home::AccessShown>& shown) {
-        const auto is_named = [&account](const home::Grant& each) {
-          return home::account_of_person(each.name) == account;
-        };
-        if (!shown) {
-          reply(shown.error());
-        } else if (std::ranges::any_of(shown.value().grants, is_named)) {
-          reply(account);
-        } else {
-          reply(Error{ErrorCode::not_found, "there is no such person: see `hearth person ls`"});
-        }
-      };
+  const auto find = [reply, name = *person](const Result<home::AccessShown>& shown) {
+    if (!shown) {
+      reply(shown.error());
+    } else if (const auto known = home::person_named(name, shown.value().grants)) {
+      reply(home::account_of_person(name));
+    } else {
+      reply(known.error());
+    }
+  };
   context.library.manage(context.home, {home::ListGrants{home::GrantKind::person}}, find);
 }
 

@@ -1,6 +1,7 @@
 #include "nodes/home/roles/home_node.hpp"
 
 #include "actors/access/credentials.hpp"
+#include "actors/access/persons.hpp"
 #include "actors/roles/home_role.hpp"
 #include "messages/base/result.hpp"
 #include "nodes/common/http/event_loop.hpp"
@@ -161,7 +162,9 @@ class HomeNode::Impl {
 
   std::optional<std::string> invite_first_phone() {
     const auto logins = manage({home::ListGrants{home::GrantKind::login}});
-    if (!logins || std::ranges::any_of(logins.value().grants, &home::Grant::is_lan_only)) {
+    const auto persons = manage({home::ListGrants{home::GrantKind::person}});
+    if (!logins || !persons || home::has_family(persons.value().grants) ||
+        std::ranges::any_of(logins.value().grants, &home::Grant::is_lan_only)) {
       return std::nullopt;
     }
     const auto made = manage({.command = home::CreateInvitation{}, .in_lan = true});

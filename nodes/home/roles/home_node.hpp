@@ -85,8 +85,8 @@ class HomeNode final {
   /// See `DailyBackup::pending_folder`.
   [[nodiscard]] std::filesystem::path pending_backup_folder() const;
 
-  /// Makes an invitation for the home's own network, unless a browser is signed in there, and
-  /// returns its token. For a home that is serving, and not on its loop.
+  /// Makes an invitation for the home's own network, unless a browser is signed in there or the
+  /// owner has a family, and returns its token. For a home that is serving, and not on its loop.
   [[nodiscard]] std::optional<std::string> invite_first_phone();
 
  private:

@@ -1,7 +1,7 @@
 #include "nodes/home/screen/household_tvs.hpp"
 
 #include "actors/access/credentials.hpp"
-#include "messages/base/names.hpp"
+#include "actors/access/persons.hpp"
 #include "messages/home/library_question.hpp"
 
 #include <algorithm>
@@ -32,20 +32,20 @@ void manage_as(ScreenService& screens, const home::GrantId& login,
 
 /// A mistyped name must not open the whole library, nor a new TV change what somebody else sees.
 Result<void> check_tv_folders(const TvWish& wish, const std::vector<home::Grant>& persons) {
-  const auto known = std::ranges::find_if(persons, [&wish](const home::Grant& person) {
-    return name_key(person.name) == name_key(wish.person);
-  });
-  if (known == persons.end() && !wish.folders) {
-    return Error{ErrorCode::value_invalid,
-                 fmt::format("there is no person \"{}\" yet: choose the folders that the TV sees",
-                             wish.person)};
+  const auto known = home::person_named(wish.person, persons);
+  if (!known && !wish.folders) {
+    return Error{
+        ErrorCode::value_invalid,
+        fmt::format(
+            "there is no person \"{}\" yet{}: choose the folders that the TV sees with "
+            "--folder, or give it --everything (in JSON, \"folders\" or \"everything\": true)",
+            wish.person, persons.empty() ? "" : ", only " + home::person_names(persons))};
   }
-  if (known != persons.end() && wish.folders &&
-      !std::ranges::is_permutation(*wish.folders, known->folders)) {
+  if (known && wish.folders && !std::ranges::is_permutation(*wish.folders, known.value().folders)) {
     return Error{ErrorCode::value_invalid,
                  fmt::format("\"{}\" has other folders: leave the folders out, change that "
                              "person's, or name a new person",
-                             known->name)};
+                             known.value().name)};
   }
   return {};
 }
@@ -69,8 +69,9 @@ void add_household_tv(ScreenService& screens, const home::Grant& login, const Tv
   };
   // With the browser's key as the nonce, two approvals of one code make one grant.
   const home::AccessQuestion create{
-      .command =
-          home::AddTv{wish.name, {wish.person, wish.folders.value_or(std::vector<ItemId>())}},
+      .command = home::AddTv{wish.name,
+                             {wish.person, wish.folders.value_or(std::vector<ItemId>()),
+                              wish.is_same_person}},
       .nonce = home::ChangeId{key.value().bytes}};
   manage_as(screens, login.id, {home::ListGrants{GrantKind::person}},
             [&screens, id = login.id, wish, create, on_stored](const ShownGrants& persons) {

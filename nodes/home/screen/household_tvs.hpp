@@ -16,6 +16,7 @@ struct TvWish {
   std::string person;  ///< Whose folders and history the TV's remote control uses.
   /// Of a person who is new, and empty for the whole library. One who exists keeps theirs.
   std::optional<std::vector<ItemId>> folders;
+  bool is_same_person = false;  ///< As in `home::SetPerson`.
 };
 
 /// Errors: those of `ScreenPolicy::find_household_tv` and of `AccessQuestion`, and `value_invalid`

@@ -1,6 +1,7 @@
 #include "nodes/home/screen/screen_routes.hpp"
 
 #include "actors/access/grant_rules.hpp"
+#include "actors/access/persons.hpp"
 #include "actors/access/rights.hpp"
 #include "messages/base/names.hpp"
 #include "messages/directory/pairing_code.hpp"
@@ -8,6 +9,7 @@
 #include "nodes/home/api/api.hpp"
 #include "nodes/home/api/item_json.hpp"
 #include "nodes/home/api/json_body.hpp"
+#include "nodes/home/api/library_arguments.hpp"
 #include "nodes/home/screen/household_tvs.hpp"
 
 #include <algorithm>
@@ -94,7 +96,9 @@ Result<nlohmann::json> read_approval(const http::Request& request) {
                                            {"expiresInS", MemberType::number},
                                            {"household", MemberType::flag},
                                            {"person"},
-                                           {"folders", MemberType::texts}});
+                                           {"folders", MemberType::texts},
+                                           {"everything", MemberType::flag},
+                                           {"samePerson", MemberType::flag}});
   if (!read) {
     return read;
   }
@@ -104,8 +108,9 @@ Result<nlohmann::json> read_approval(const http::Request& request) {
     return Error{ErrorCode::value_invalid,
                  "a code has six letters and digits, and never 0, 1, I or O: look at it again"};
   }
-  if (body.value("household", false) ? body.contains("expiresInS")
-                                     : body.contains("person") || body.contains("folders")) {
+  const bool has_person = body.contains("person") || body.contains("folders") ||
+                          body.contains("everything") || body.contains("samePerson");
+  if (body.value("household", false) ? body.contains("expiresInS") : has_person) {
     return Error{ErrorCode::value_invalid,
                  "the household's TV has a person and folders, and any other screen has a time"};
   }
@@ -117,20 +122,11 @@ Result<nlohmann::json> read_approval(const http::Request& request) {
 }
 
 Result<TvWish> tv_wish_in(const nlohmann::json& body) {
-  TvWish wish{body.value("code", ""), body.value("name", ""),
-              trimmed_name(body.value("person", "Family")), std::nullopt};
-  if (body.contains("folders")) {
-    auto& folders = wish.folders.emplace();
-    for (const auto& text : body.value("folders", std::vector<std::string>())) {
-      const auto folder = ItemId::parse(text);
-      if (!folder || folders.size() == home::person_folders_max) {
-        return Error{ErrorCode::value_invalid, "folders takes the item ids of at most 64 folders"};
-      }
-      folders.push_back(*folder);
-    }
-  }
-  const auto named = check_new_name(wish.person);
-  return named ? Result<TvWish>(wish) : named.error();
+  const auto person = trimmed_name(body.value("person", std::string(home::tv_person)));
+  HEARTH_TRY(check_new_name(person));
+  HEARTH_TRY_VALUE(folders, gateway::person_folders(body));
+  return TvWish{body.value("code", ""), body.value("name", ""), person, folders,
+                body.value("samePerson", false)};
 }
 
 Result<home::Screen> approve_for_hours(ScreenService& screens, const home::Grant& login,

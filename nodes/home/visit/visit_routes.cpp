@@ -69,6 +69,7 @@ Result<ChosenFolder> folder_named(const std::string& text) {
 
 Result<VisitRequest> visit_request(const http::Request& request) {
   const auto parsed = gateway::json_body(request, {{"folders", Type::texts},
+                                                   {"everything", Type::flag},
                                                    {"seconds", Type::number},
                                                    {"interface"},
                                                    {"name"},
@@ -95,6 +96,9 @@ Result<VisitRequest> visit_request(const http::Request& request) {
       return folder.error();
     }
     wanted.folders.push_back(folder.value());
+  }
+  if (body.value("everything", false) != wanted.folders.empty()) {
+    return gateway::folders_or_everything();
   }
   if (wanted.folders.size() > home::within_max) {
     return Error{

@@ -401,6 +401,8 @@ TEST_F(Access, ExactlyTheGrantsOfAModelHoldThroughRandomChangesAndRestarts) {
 // The expected values were computed with Python's hmac and hashlib from docs/dev/formats/access.md.
 TEST_F(Access, APersonManagesNothingAndHoldsOnlyAtTheHome) {
   AccessQuestion wanted{CreateAppPassword{"Phone", {" Ben "}}};
+  EXPECT_EQ(code_of(ask(wanted, laptop)), ErrorCode::not_found);
+  ASSERT_TRUE(ask({SetPerson{"Ben"}}));
   const auto password = ask(wanted, laptop).value().grants.at(0);
   EXPECT_EQ(code_of(ask(wanted, guest)), ErrorCode::not_allowed);
   EXPECT_EQ(code_of(ask(showing(password), laptop)), ErrorCode::login_needed);

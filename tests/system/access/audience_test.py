@@ -101,10 +101,10 @@ class AudienceTest(unittest.TestCase):
             return cls.sign_in(cls.call("POST", "~/logins/invitations", wish))
 
         cls.call("POST", "~/persons", {"name": "Ben", "folders": [cls.kids]})
-        cls.call("POST", "~/persons", {"name": "Cy"})
-        revoked, both = login(), ["lan", "public"]
+        cls.call("POST", "~/persons", {"name": "Cy", "everything": True})
+        revoked, both = login(owner=True), ["lan", "public"]
         cls.call("DELETE", "session", address="public", secret=revoked)
-        return {"the owner's login": User(login(), "owner", both, True),
+        return {"the owner's login": User(login(owner=True), "owner", both, True),
                 "a person with everything": User(login(person="Cy"), "person", both, True),
                 "a limited person": User(login(person="Ben"), "person", both),
                 "a friend": User(cls.sign_in(friends_invitation), "guest", both),
@@ -129,7 +129,8 @@ class AudienceTest(unittest.TestCase):
         signed = cls.call("POST", f"~/items/{cls.private}/playback",
                           {"mimes": ["audio/mpeg"], "forReceiver": True}, "public", login)["url"]
         link = cls.call("POST", "~/links", {"item": cls.kids})["url"]
-        password = cls.call("POST", "~/app-passwords", {"name": "Car"})["password"]
+        password = cls.call("POST", "~/app-passwords", {"name": "Car", "owner": True})["password"]
+        invitation = cls.call("POST", "~/logins/invitations", {"owner": True})["url"]
         # Each of these opens something outside the API, so the walk tries nothing that is dead.
         assert cls.send("lan", "", "GET", f"/tv/{tv_secret}/items")[0] == 200
         assert cls.send("public", "", "GET", urllib.parse.urlsplit(signed).path)[0] == 200
@@ -138,7 +139,7 @@ class AudienceTest(unittest.TestCase):
         return {"a link's guest": User(last_part(link), "link", list(cls.ports)),
                 "an app password": User(password),
                 "a TV app": User(cls.tv_token(password)),
-                "an invitation": User(last_part(cls.call("POST", "~/logins/invitations")["url"])),
+                "an invitation": User(last_part(invitation)),
                 "a temporary screen": User(cls.screen()[0]),
                 "the household's TV": User(tv_token), "the page of that TV": User(tv_secret),
                 "a signed URL": User(re.search(r"/cast/media/(\w+)", signed)[1])}
@@ -246,6 +247,7 @@ class AudienceTest(unittest.TestCase):
             answer = self.send("public", "", "POST", "/Users/AuthenticateWithQuickConnect", asked)
             return json.loads(answer[2])["AccessToken"]
 
+        self.call("POST", "~/persons", {"name": "Dorothy", "everything": True})
         person = approved("the owner's login", person="Dorothy")
         diary = self.tv_songs(person)["Diary"]
         self.call("POST", "~/persons", {"name": "Dorothy", "folders": [self.kids]})

@@ -10,6 +10,7 @@ from ffmpeg_tools import make
 from home.lan_test import ORIGIN, Phone, PhonesTest
 from home.setup_test import LINK, Browser
 from outputs.friends_lan import LanTest
+from people import holder_flags
 from servers.serve_test import Machine
 
 
@@ -94,12 +95,12 @@ class FamilySite(LanTest):
 
     def phone(self, *flags):
         phone = Phone()
-        phone.sign_in(self.ask("login", "invite", *flags)["url"])
+        phone.sign_in(self.ask("login", "invite", *holder_flags(self.ask, flags))["url"])
         return phone
 
     def app(self, *flags):
         """Returns a function that calls a Subsonic method with a new app password."""
-        made = self.ask("app-password", "create", *(flags or ["App"]))
+        made = self.ask("app-password", "create", *holder_flags(self.ask, flags or ["App"]))
 
         def call(method, **parameters):
             query = urllib.parse.urlencode({"u": made["user"], "p": made["password"], "c": "test",

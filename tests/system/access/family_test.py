@@ -52,7 +52,6 @@ class FamilyTest(FamilySite):
         self.pc.run("person", "remove", "ben")
         self.assertEqual(status(ben, "GET", "items"), 401)
         self.assertEqual(app("ping")["status"], "failed")
-        self.assertEqual(titles(seen(self.phone("--person", "Ben"), "playlists")), ["His"])
 
     def test_a_limit_holds_at_once_and_follows_its_folder(self):
         ben = self.phone("--person", "Ben")
@@ -74,11 +73,11 @@ class FamilyTest(FamilySite):
                          [200, 404])
         self.assertEqual(self.pc.run("person", "limit", "Ben", "--folder", self.media / "Children"),
                          "Ben sees only Children.")
-        self.pc.run("person", "limit", "Ben")
+        self.pc.run("person", "limit", "Ben", "--everything")
         self.assertEqual(ben.send("GET", urls["Loud"])[0], 200)
 
     def test_mistakes_make_no_owner_and_no_person(self):
-        self.pc.run("person", "add", "Ben")
+        self.pc.run("person", "add", "Ben", "--everything")
         self.pc.run("person", "add", "BEN", code=CONFLICT)
         self.pc.run("person", "limit", "Bne", code=NOT_FOUND)
         self.pc.run("person", "add", "Cy", "--folder", "Nowhere", code=NOT_FOUND)
@@ -88,7 +87,6 @@ class FamilyTest(FamilySite):
         for body in ({"person": 7}, {"Person": "Ben"}, {"person": "Ben", "more": 1}):
             self.assertEqual(status(ann, "POST", "logins/invitations", body), 400, body)
         self.assertEqual([person["name"] for person in self.ask("person", "ls")], ["Ben"])
-        self.assertIn("new person", self.pc.attempt("login", "invite", "--person", "Bne").stderr)
 
     def test_revoking_a_login_offers_to_end_what_it_created(self):
         stolen, own, second = self.phone(), self.phone(), Phone()

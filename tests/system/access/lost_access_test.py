@@ -1,17 +1,13 @@
 """A link, a share or a limit shows the item for which it was made, or nothing."""
 
 import json
-import os
-import pty
 import re
 import shutil
-import subprocess
 import unittest
 
 from access.family_site import ffmpeg, make_song
-from cluster import PROGRAM, wait_for
+from cluster import wait_for
 from home.backup_site import HomeTest, amid_rows, flip_text
-from suite import PATIENCE
 
 
 def make_picture(path, colour):
@@ -217,28 +213,6 @@ class FoldersTest(AccessSite):
             self.assertIn(str(path), done.stderr)
         self.assertEqual(self.pc.run("person", "limit", "Ben", "--folder", f"{self.kids}/"),
                          "Ben sees only Kids.")
-
-    def test_a_mistyped_name_in_a_script_lifts_no_limit(self):
-        for name in ("Benn", "Bne", "Beń"):
-            self.assertEqual(self.tracks_of(self.sign_in(name)), ["Rhyme"])
-        self.assertGreater(len(self.tracks_of(self.sign_in("Cleo"))), 1)
-
-    def test_a_new_name_is_confirmed_at_a_terminal(self):
-        for answer, names in (("n", ["Ben"]), ("y", ["Ben", "Benn"])):
-            keyboard, terminal = pty.openpty()
-            self.addCleanup(os.close, keyboard)
-            self.addCleanup(os.close, terminal)
-            os.write(keyboard, f"{answer}\n".encode())
-            done = subprocess.run([PROGRAM, "login", "invite", "--person", "Benn"], text=True,
-                                  env=self.pc.environment, stdin=terminal, capture_output=True,
-                                  timeout=PATIENCE, check=False)
-            self.assertIn('did you mean "Ben"?', done.stderr)
-            self.assertEqual([each["name"] for each in self.pc.ask("person", "ls")], names)
-
-    def test_the_api_gives_everything_only_when_it_is_meant(self):
-        self.pc.call("POST", "persons", {"name": "Ben", "everything": False, "folders": []}, 400)
-        self.pc.call("POST", "logins/invitations", {"name": "Ben"}, 400)
-        self.assertIs(self.pc.ask("person", "ls")[0]["everything"], False)
 
 
 class RestoreTest(AccessSite):

@@ -225,12 +225,8 @@ class Household:
         name = self.chance.choice(PERSONS)
         chosen = [self.folder() for _ in range(self.chance.choice(counts))]
         roots = tuple(dict.fromkeys(filter(None, chosen)))
-        self.pc.call(
-            "POST",
-            "persons",
-            {"name": name, **({"folders": [self.ids[root] for root in roots]} if roots else {})},
-            201,
-        )
+        given = {"folders": [self.ids[root] for root in roots]} if roots else {"everything": True}
+        self.pc.call("POST", "persons", {"name": name, "samePerson": True, **given}, 201)
         self.now.limits[name] = roots or (self.media.root,)
         told = f"limit {name} to {roots or 'everything'}"
         return told if self.login_of(name) else f"{told}, and {self.sign_in(name)}"

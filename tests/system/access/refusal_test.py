@@ -26,19 +26,6 @@ class RefusalTest(HomeTest):
     def entries(self, playlist):
         return [each["id"] for each in self.pc.call("GET", f"items?parent={playlist}")["items"]]
 
-    def test_an_invitation_without_an_address_adds_no_person(self):
-        self.pc.flags = self.pc.flags[:4]
-        pc = self.pc.up("--standalone", "--lan", "off", "--media", self.music)
-        self.assertIn("no public address", pc.attempt("login", "invite", "--person", "Cy").stderr)
-        self.assertEqual(pc.ask("person", "ls"), [])
-
-    def test_a_grant_beyond_the_limit_adds_no_person(self):
-        pc = self.start()
-        for number in range(99):
-            pc.call("POST", "app-passwords", {"name": f"App {number}"}, 201)
-        pc.call("POST", "app-passwords", {"name": "One more", "person": "Cy"}, 429)
-        self.assertEqual(pc.ask("person", "ls"), [])
-
     def test_stars_with_one_id_that_cannot_be_marked_mark_none(self):
         pc = self.start()
         view = pc.call("GET", "views")["views"][0]["id"]

@@ -152,6 +152,7 @@ class ManageTest(unittest.TestCase):
 
     def test_only_an_owner_manages_and_only_the_computer_has_the_backups(self):
         phone = self.start_with_phone()
+        self.page.call("POST", f"{self.home}/persons", {"name": "Mia", "everything": True}, 201)
         mia = self.phone(person="Mia")
         self.assertEqual([each.get("session")["can"]["manage"] for each in (self.page, phone, mia)],
                          [True, True, False])

@@ -18,6 +18,7 @@ from outputs.dlna_site import Home
 from outputs.limited_orders import LimitedOrderTests
 from outputs.screen_test import Page
 from outputs.tv_site import H264, ScriptedRenderer
+from people import holder_flags
 from suite import PATIENCE
 from web.page_test import run_steps
 
@@ -109,6 +110,7 @@ class HouseholdTvTest(LimitedOrderTests, StreamTest):
         return self.home.run("library", "search", title)["items"][0]["id"]
 
     def sign_in(self, *flags):
+        flags = holder_flags(self.home.run, flags)
         wish = {"invitation": token_in(self.home.run("login", "invite", *flags)["url"])}
         with self.public.open("/api/v1/session", PAGE, "POST", wish) as answer:
             return {**PAGE, "Cookie": answer.getheader("set-cookie").split(";")[0]}
@@ -333,7 +335,7 @@ class HouseholdTvTest(LimitedOrderTests, StreamTest):
         for path in (page.path + "items", self.play(page, "Ferry")):
             self.assertEqual(self.public.status(path), 403, path)
         self.assertEqual(self.public.status("/tv", {}, "POST", {"token": page.token}), 403)
-        wish = {"code": elsewhere.code, "household": True, "folders": []}
+        wish = {"code": elsewhere.code, "household": True, "everything": True}
         self.assertEqual(self.public.status("/api/v1/screens", self.sign_in(), "POST", wish), 403)
 
     def test_it_does_not_hold_through_a_vpn(self):
@@ -341,7 +343,7 @@ class HouseholdTvTest(LimitedOrderTests, StreamTest):
         for path in (page.path + "items", self.play(page, "Ferry")):
             self.assertEqual(self.vpn.status(path), 403, path)
         self.assertEqual(self.vpn.status("/tv", {}, "POST", {"token": page.token}), 403)
-        wish = {"code": elsewhere.code, "household": True, "folders": []}
+        wish = {"code": elsewhere.code, "household": True, "everything": True}
         self.assertEqual(self.public.status("/api/v1/screens", self.sign_in(), "POST", wish), 403)
         self.home.run("screen", "approve", elsewhere.code, "--for", "1m")
 
@@ -455,7 +457,7 @@ class HouseholdTvTest(LimitedOrderTests, StreamTest):
     def test_a_refused_approval_leaves_the_code_and_the_persons_as_they_were(self):
         taken, waiting = self.add_tv().orders["name"], self.enterContext(Page(self.lan))
         persons = self.home.run("person", "ls")
-        for flags, says in ((("--person", "Nobody"), "--all-folders"),
+        for flags, says in ((("--person", "Nobody"), "--everything"),
                             (("--person", taken, "--all-folders"), "has other folders"),
                             (("--name", taken, "--all-folders"), "a TV of this name")):
             refused = subprocess.run(

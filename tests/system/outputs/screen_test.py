@@ -16,6 +16,7 @@ from cluster import MEDIA, EdgeCluster, free_port, padded_film, timed, wait_for
 from outputs import upnp
 from outputs.dlna_site import Home, scanned_server
 from outputs.tv_site import FILES, ScriptedRenderer, make_library
+from people import holder_flags
 from suite import PATIENCE, sweep
 
 SHORT_LIFE_S = 20  # Of a screen that must begin to play before it expires, also on a busy machine.
@@ -97,6 +98,7 @@ class ScreenSite(StreamTest):
         return body
 
     def sign_in(self, *flags):
+        flags = holder_flags(self.home.run, flags)
         wish = {"invitation": token_in(self.home.run("login", "invite", *flags)["url"])}
         with self.open("/api/v1/session", PAGE, "POST", wish) as answer:
             return {**PAGE, "Cookie": answer.getheader("set-cookie").split(";")[0]}

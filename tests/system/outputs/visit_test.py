@@ -1,6 +1,7 @@
 """A visit shows the chosen folders to the allowed devices, and nothing after its end (P13)."""
 
 import http.client
+import json
 import shutil
 import unittest
 import urllib.parse
@@ -58,7 +59,7 @@ class VisitTest(LanTest):
         self.assertRaises(ConnectionRefusedError, upnp.request, location)
 
     def test_a_device_gets_nothing_until_it_is_allowed(self):
-        tv = self.start()
+        tv = self.start("--everything")
         self.assertEqual(upnp.discover(TV), tv.location)
         self.expect_refusal(tv)
         self.assertRegex(self.run_hearth("visit", "status").stdout, f"waiting +{TV} +Bravia")
@@ -113,7 +114,7 @@ class VisitTest(LanTest):
 
     def test_allowing_another_device_says_no_byebye_to_one_that_plays(self):
         ssdp = self.enterContext(upnp.Ssdp(TV, listens=True))
-        tv = self.start("--allow", TV)
+        tv = self.start("--everything", "--allow", TV)
         self.assertEqual(upnp.discover(TV), tv.location)
         url = tv.item("Dawn").url
         self.assertEqual(tv.request(url).status, 200)
@@ -123,10 +124,11 @@ class VisitTest(LanTest):
         self.assertEqual(upnp.request(url, source=PHONE).status, 200)
 
     def test_it_ends_by_time(self):
-        self.expect_end("expired", self.hearth("visit", "start", "--for", "3s")["descriptionUrl"])
+        visit = self.hearth("visit", "start", "--everything", "--for", "3s")
+        self.expect_end("expired", visit["descriptionUrl"])
 
     def test_it_does_not_follow_the_laptop(self):
-        tv = self.start("--allow", TV)
+        tv = self.start("--everything", "--allow", TV)
         with self.namespace(self.laptop):
             ip("addr flush dev wlan0", "addr add 10.88.0.2/24 dev wlan0")
             self.hearth("visit", "status")
@@ -137,7 +139,7 @@ class VisitTest(LanTest):
         with self.namespace(self.laptop):
             ip("route add default via 10.77.0.1",
                "neigh replace 10.77.0.1 lladdr 02:00:00:00:00:01 dev wlan0")
-        tv = self.start()
+        tv = self.start("--everything")
         with self.namespace(self.laptop):
             ip("neigh replace 10.77.0.1 lladdr 02:00:00:00:00:02 dev wlan0")
         self.expect_end("network_changed", tv.location)
@@ -175,25 +177,36 @@ class VisitTest(LanTest):
         manage(bob, "device", "revoke", laptop["id"])
         self.expect_end("revoked", tv.location)
 
+    def test_everything_takes_a_word_of_its_own(self):
+        self.fails(USAGE, "--everything", "visit", "start")
+        self.fails(USAGE, "folder is empty", "visit", "start", "")
+        self.fails(USAGE, "--everything", "visit", "start", "Music", "--everything")
+        for body in ({}, {"folders": []}, {"everything": False}):
+            with self.namespace(self.laptop):
+                status, _, text = self.cluster.request("/api/v1/visit", method="POST",
+                                                       body=json.dumps(body))
+            self.assertEqual((status, b"--everything" in text), (400, True), body)
+        self.assertFalse(self.hearth("visit", "status")["active"])
+
     def test_mistakes_are_explained(self):
-        self.fails(NOT_FOUND, "wlan0", "visit", "start", "--interface", "wlan9")
+        self.fails(NOT_FOUND, "wlan0", "visit", "start", "--everything", "--interface", "wlan9")
         for role in (["up"], ["home", "--standalone"]):
             flags = [*role, "--media", MEDIA, "--data", self.work / "unused"]
             self.fails(USAGE, "wlan0", *flags, "--dlna", "wlan9")
             self.fails(USAGE, "none.toml", *flags, "--dlna-profiles", self.work / "none.toml")
         self.fails(NOT_FOUND, "no folder .Musik.*root", "visit", "start", "Musik")
         self.fails(NOT_FOUND, "no home is called .Barn", "visit", "start", "Barn:Music")
-        self.fails(USAGE, "30 days", "visit", "start", "--for", "29d 24h1m")
+        self.fails(USAGE, "30 days", "visit", "start", "Music", "--for", "29d 24h1m")
         self.fails(USAGE, "HOME:FOLDER", "visit", "start", f"{self.home}:")
         self.fails(USAGE, "no folder", "visit", "start", self.ids["Dawn"])
         self.fails(USAGE, "like 90m", "visit", "start", "--for", "soon")
-        self.fails(USAGE, "30 days", "visit", "start", "--for", "9999w")
+        self.fails(USAGE, "30 days", "visit", "start", "Music", "--for", "9999w")
         self.fails(NOT_FOUND, "no visit", "visit", "allow", TV)
         self.fails(NOT_FOUND, "visit start", "m3u", "First Light")
-        tv = self.start("--for", "1h30m")
+        tv = self.start("--everything", "--for", "1h30m")
         self.assertIn(f"Use {LAPTOP}:8200.".encode(),
                       tv.request(tv.location, {"Host": "other.example"}).body)
-        self.fails(CONFLICT, "visit end", "visit", "start")
+        self.fails(CONFLICT, "visit end", "visit", "start", "--everything")
         self.fails(USAGE, "outside the network", "visit", "allow", "10.99.0.1")
         self.assertEqual(self.run_hearth("visit", "end").stdout, "The visit has ended.\n")
 

@@ -93,10 +93,15 @@ class FamilySite(ServedSite):
             self.at_home("screen", switch, "on")
 
     def add_persons(self, ids):
+        url = self.at_home("login", "invite", "--lan")["url"]
+        wish = json.dumps({"invitation": url.rsplit("/", 1)[1], "name": "wifi"})
+        cookie = self.at_lan("session", "POST", wish)[1]["set-cookie"]
+        self.credentials["login wifi"] = cookie.split(";")[0]
         album_folder = self.api("ann", f"items/{ids['Frühling']}")["parent"]
         page = {"Hearth-Page": "1", "Origin": self.url}
         for name, folders in (("Ben", [album_folder]), ("Cleo", []), ("Dan", [])):
-            person = self.api("ann", "persons", "POST", {"name": name, "folders": folders})
+            person = self.api("ann", "persons", "POST",
+                              {"name": name, "folders": folders, "everything": not folders})
             url = self.api("ann", "logins/invitations", "POST", {"person": name})["url"]
             wish = json.dumps({"invitation": url.rsplit("/", 1)[1], "name": f"{name}'s phone"})
             cookie = self.https("/api/v1/session", page, "POST", wish)[1]["set-cookie"]
@@ -106,10 +111,6 @@ class FamilySite(ServedSite):
         self.credentials["app Ben"] = [app["user"], app["password"]]
         link = self.as_login("owner", "links", "POST", {"item": ids["Pilot"]})
         self.credentials["link episode"] = link["url"].rsplit("/", 1)[1]
-        url = self.at_home("login", "invite", "--lan")["url"]
-        wish = json.dumps({"invitation": url.rsplit("/", 1)[1], "name": "wifi"})
-        cookie = self.at_lan("session", "POST", wish)[1]["set-cookie"]
-        self.credentials["login wifi"] = cookie.split(";")[0]
 
     def add_marks(self, ids):
         spring, summer, film = map(ids.get, ("Frühling", "Été <live>", "Holiday"))

@@ -206,13 +206,6 @@ class LinksSite(HeirsSite):
         self.link("folder", self.item("Photos/Party")["id"])
 
     def add_devices(self) -> None:
-        page = self.at_tv("/tv", {})
-        screen = self.at_home("screen", "approve", page["code"], "--name", "Lounge", "--household",
-                              "--person", "Kids", "--folder", "media/TV")
-        self.credentials["TV"] = self.at_tv(f"/tv/{page['secret']}/abilities",
-                                            {"mimes": [], "codecs": []})["token"]
-        self.local("home", HOME_PORT, f"screens/{screen['id']}/viewer", "PUT")
-
         asked = self.as_app("/QuickConnect/Initiate", {})
         self.ask("logins/approve", "POST", {"code": asked["Code"], "expiresInS": 7 * DAY})
         self.credentials["TV app"] = self.as_app("/Users/AuthenticateWithQuickConnect",
@@ -224,6 +217,13 @@ class LinksSite(HeirsSite):
         (login,) = self.ask("logins")["logins"]
         self.credentials["revoked login"] = login["id"]
         self.ask(f"logins/{login['id']}", "DELETE")
+
+        page = self.at_tv("/tv", {})
+        screen = self.at_home("screen", "approve", page["code"], "--name", "Lounge", "--household",
+                              "--person", "Kids", "--folder", "media/TV")
+        self.credentials["TV"] = self.at_tv(f"/tv/{page['secret']}/abilities",
+                                            {"mimes": [], "codecs": []})["token"]
+        self.local("home", HOME_PORT, f"screens/{screen['id']}/viewer", "PUT")
 
     def report(self) -> dict[str, Any]:
         def listed(path: str) -> list[str]:

@@ -120,7 +120,8 @@ class MixedVersionsTest(unittest.TestCase):
     @unittest.skipUnless(upnp.has_own_network(), "SSDP needs a network namespace of its own")
     def test_an_old_home_is_visited_if_it_can_be_and_does_not_spoil_a_search(self):
         site, _ = self.play(old=["home"])
-        visit = ("ann-gateway", "visit", "start", "--interface", "lo", "--allow", "127.0.0.1")
+        visit = ("ann-gateway", "visit", "start", "Attic", "--interface", "lo", "--allow",
+                 "127.0.0.1")
         if IS_FIRST_RELEASE:
             with self.assertRaisesRegex(AssertionError, "Attic is too old for a visit"):
                 site.through(*visit)

@@ -68,9 +68,10 @@ class AccessTest(TvSite):
         asked = app.call("QuickConnect/Initiate", "POST")
         self.assertFalse(app.call("QuickConnect/Connect", secret=asked["Secret"])["Authenticated"])
         app.call("Users/AuthenticateWithQuickConnect", "POST", asked, 401)
+        self.home.pc.run("person", "add", "Mia", "--everything")
         said = self.home.pc.run("login", "approve", asked["Code"], "--person", "Mia", "--expires",
                                 "3d")
-        self.assertRegex(said, r'"Den TV" is signed in until .*app-password revoke')
+        self.assertRegex(said, r'"Den TV" is signed in as Mia until .*app-password revoke')
         for _ in range(2):
             state = app.call("QuickConnect/Connect", secret=asked["Secret"])
             self.assertEqual((state["Authenticated"], state["Code"]), (True, asked["Code"]))
@@ -82,17 +83,19 @@ class AccessTest(TvSite):
     def test_the_codes_of_apps_and_browsers_do_not_mix(self):
         app, page = self.stranger(), {"Hearth-Page": "1", "Content-Type": "application/json"}
         asked = app.call("QuickConnect/Initiate", "POST")
-        self.home.call("logins/approve", "POST", {"code": asked["Code"]})
+        self.home.call("logins/approve", "POST", {"code": asked["Code"], "owner": True})
         answer = app.fetch("/api/v1/session", "POST", {"request": asked["Secret"][6:]}, **page)
         self.assertEqual(answer[0], 401)
         browser = json.loads(app.fetch("/api/v1/session/requests", "POST", {}, **page)[2])
-        self.home.call("logins/approve", "POST", {"code": browser["code"], "expiresInS": 60}, 400)
-        self.home.call("logins/approve", "POST", {"code": browser["code"]})
+        wish = {"code": browser["code"], "owner": True}
+        self.home.call("logins/approve", "POST", {**wish, "expiresInS": 60}, 400)
+        self.home.call("logins/approve", "POST", wish)
         app.call("Users/AuthenticateWithQuickConnect", "POST",
                  {"Secret": browser["code"] + browser["request"]}, 401)
 
     def test_a_typed_password_gives_a_token_that_holds_in_each_of_its_places(self):
-        made, app = self.home.call("app-passwords", "POST", {"name": "Typed"}), self.stranger()
+        made = self.home.call("app-passwords", "POST", {"name": "Typed", "owner": True})
+        app = self.stranger()
         app.call("Users/AuthenticateByName", "POST", {"Username": made["user"], "Pw": ""}, 401)
         token = app.call("users/authenticatebyname", "POST", {
             "username": made["user"], "pw": made["password"].capitalize() + " "})["AccessToken"]
@@ -153,7 +156,8 @@ class AccessTest(TvSite):
     def test_a_stay_ends_by_itself(self):
         app = self.stranger()
         asked = app.call("QuickConnect/Initiate", "POST")
-        self.home.call("logins/approve", "POST", {"code": asked["Code"], "expiresInS": 1})
+        self.home.call("logins/approve", "POST",
+                       {"code": asked["Code"], "owner": True, "expiresInS": 1})
         wait_for("the end", lambda: app.fetch(
             f"/QuickConnect/Connect?secret={asked['Secret']}")[0] == 401)
         app.call("Users/AuthenticateWithQuickConnect", "POST", asked, 401)

@@ -124,7 +124,12 @@ class TvHome:
         return next(each for each in self.call(f"views/{view}")["items"] if each["title"] == title)
 
     def app(self, in_lan=False, **wish):
-        """An app that has signed in by a code."""
+        """An app that has signed in by a code. A person who is new sees everything."""
+        known = [each["name"] for each in self.call("persons")["persons"]]
+        if "person" not in wish and known:
+            wish["owner"] = True
+        elif "person" in wish and wish["person"] not in known:
+            self.call("persons", "POST", {"name": wish["person"], "everything": True})
         app = TvApp(self.lan) if in_lan else TvApp(self.public, HOST)
         asked = app.call("QuickConnect/Initiate", "POST")
         app.grant = self.call("logins/approve", "POST", {"code": asked["Code"], **wish})

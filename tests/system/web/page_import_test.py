@@ -32,7 +32,7 @@ class PageImportTest(unittest.TestCase):
         write_jellyfin(work / ".local/share/jellyfin/data", work / "Media").close()
         home = self.enterContext(Home(work, "--dlna", "lo"))
         server = scanned_server(3)
-        home.run("person", "add", "Ben")
+        home.run("person", "add", "Ben", "--everything")
         run_steps("import", login=re.search(r"Open (http://\S+)", home.log.read_text())[1],
                   data=work / "Library.xml")
         self.assertEqual(titles(server.browse(server.find("Playlists", "Best").id)),

@@ -23,9 +23,9 @@ class TapsTest(unittest.TestCase):
         home = self.enterContext(Home(work, "--lan", "lo"))
         wait_for("a song", lambda: home.run("library", "search", "Fern")["items"], pause=0.5)
         wait_for("the scan", lambda: home.run("homes")["homes"][0]["scan"]["state"] == "idle")
-        home.run("person", "add", "Kim")
+        home.run("person", "add", "Kim", "--everything")
         run_steps("taps", login=home.run("login", "invite", "--person", "Kim")["url"],
-                  homeLogin=home.run("login", "invite")["url"])
+                  homeLogin=home.run("login", "invite", "--owner")["url"])
 
 
 if __name__ == "__main__":

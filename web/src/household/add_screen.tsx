@@ -8,7 +8,7 @@ import { can, homeId, signedIn } from "../state/session";
 import { Check, Field, Form, Select, verbatim } from "../ui/controls";
 import { Loaded } from "../ui/states";
 import { FolderChoice } from "./folder_choice";
-import { fetchPersons, nameKey } from "./person_choice";
+import { addingPerson, fetchPersons, nameKey, Sight, tvPerson } from "./person_choice";
 import { latinDigits } from "../text/typed";
 import { plural, t } from "../words/words";
 
@@ -18,8 +18,6 @@ const lengths = [4, 1, 12, 24].map((hours): [string, string] => [
 ]);
 
 const always: [string, string] = ["always", t("Always: it is our own TV")];
-// eslint-disable-next-line hearth/texts -- The home stores the person under this name.
-const family = "Family";
 
 interface AddProps {
   /** From the QR code. */
@@ -30,7 +28,7 @@ interface AddProps {
 /** Whose folders and history the household's TV uses. */
 function useViewer(isWanted: boolean) {
   const persons = useLoad(async () => (isWanted ? fetchPersons() : undefined), `${isWanted}`);
-  const [person, setPerson] = useState(family);
+  const [person, setPerson] = useState(tvPerson);
   const [{ folders, everything }, setChoice] = useState({
     folders: [] as string[],
     everything: false,
@@ -38,22 +36,25 @@ function useViewer(isWanted: boolean) {
   const choose = (chosen: string[], isAll = false) =>
     setChoice({ folders: chosen, everything: isAll });
   const names = persons.value?.map(({ name }) => name) ?? [];
-  const known = names.find((name) => nameKey(name) === nameKey(person));
-  const others = names.filter((name) => nameKey(name) !== nameKey(family));
+  const known = persons.value?.find(({ name }) => nameKey(name) === nameKey(person));
+  const others = names.filter((name) => nameKey(name) !== nameKey(tvPerson));
   const fields = () => (
     <>
       <Select
         label={t("Its remote control browses as")}
-        options={[family, ...others].map((name) => [name, name])}
+        options={[tvPerson, ...others].map((name) => [name, name])}
         value={person}
         onChange={setPerson}
       />
       {known ? (
-        <p class="about">
-          {t("It sees the folders of {person}, which you can change under Family.", {
-            person: known,
-          })}
-        </p>
+        <>
+          <p class="about">
+            {t("It sees the folders of {person}, which you can change under Family.", {
+              person: known.name,
+            })}
+          </p>
+          <Sight key={known.id} person={known} />
+        </>
       ) : (
         <>
           <Check
@@ -71,11 +72,8 @@ function useViewer(isWanted: boolean) {
       )}
     </>
   );
-  const wish = {
-    person,
-    folders: !known && (everything || folders.length > 0) ? folders : undefined,
-  };
-  const lacksFolders = !!persons.value && !known && !wish.folders;
+  const wish = known ? { person } : { person, folders, everything };
+  const lacksFolders = !!persons.value && !known && !everything && folders.length === 0;
   return { wish, lacksFolders, field: <Loaded of={persons}>{fields}</Loaded> };
 }
 
@@ -90,7 +88,10 @@ export function AddScreen({ code, onAdded }: AddProps) {
       ? { household: true, ...viewer.wish }
       : { expiresInS: Number(length) };
     const body = { code: latinDigits(read("code")), name: read("name"), ...terms };
-    await onAdded(await send<Screen>("POST", "/screens", body));
+    const screen = await addingPerson(viewer.wish.person, (word) =>
+      send<Screen>("POST", "/screens", { ...body, ...word }),
+    );
+    if (screen) await onAdded(screen);
   };
   const where = signedIn()?.login
     ? t("In the TV's browser, open {address} or, if you have one, the short address.", {

@@ -1,16 +1,16 @@
 // Lists the persons of the owner's family, and lets a form choose or add one.
 
-import type { VNode } from "preact";
 import { useState } from "preact/hooks";
-import { get, send, withQuery } from "../requests/client";
+import { ApiError, get, send, withQuery } from "../requests/client";
 import { homePath } from "../requests/library";
 import type { Person, Persons } from "../api/types";
 import { useLoad } from "../ui/use_load";
 import { can, home, homeId } from "../state/session";
 import { Check, Field, Form, Select } from "../ui/controls";
 import { confirm, Dialog, openDialog } from "../ui/dialog";
-import { FolderChoice } from "./folder_choice";
-import { t } from "../words/words";
+import { askEither } from "../ui/either";
+import { FolderChoice, folderPath } from "./folder_choice";
+import { isolated, t } from "../words/words";
 
 export const personsPath = () => `${homePath(homeId.value)}/persons`;
 export const fetchPersons = async () => (await get<Persons>(personsPath())).persons;
@@ -25,6 +25,50 @@ export const nameKey = (name: string) =>
     .trim()
     .toUpperCase()
     .normalize();
+
+/** Whose folders and history the household's TV uses, unless the owner chooses somebody else. */
+// eslint-disable-next-line hearth/texts -- The home stores the person under this name.
+export const tvPerson = "Family";
+
+/** Says what `person` sees. */
+export function useSight({ folders, everything, lostFolders }: Person): string {
+  const paths = useLoad(
+    () => Promise.all(folders.map((folder) => folderPath(homeId.value, folder))),
+    folders.join(),
+  );
+  if (everything) return t("Sees the whole library");
+  if (lostFolders?.length === folders.length)
+    return t("Sees nothing, because each folder that they were given is gone");
+  return paths.value
+    ? t("Sees only {folders}", { folders: paths.value.map(isolated).join(", ") })
+    : t("Sees only some folders");
+}
+
+export function Sight({ person }: { person: Person }) {
+  return <p class="about">{useSight(person)}</p>;
+}
+
+/**
+ * Sends a request that may add the person `name`. If the home keeps the data of a removed person of
+ * that name, it asks whose that is. Gives nothing if that is cancelled.
+ */
+export async function addingPerson<T>(
+  name: string,
+  request: (word?: { samePerson: true }) => Promise<T>,
+): Promise<T | undefined> {
+  try {
+    return await request();
+  } catch (error) {
+    if (!(error instanceof ApiError && error.code === "in_use")) throw error;
+  }
+  const answer = await askEither(
+    t("Is this the same {name}?", { name }),
+    <p>{t("A person of this name was removed. Their playlists and history are still kept.")}</p>,
+    { same: t("Yes, give them back"), other: t("No, erase them") },
+  );
+  if (answer === "other") await send("POST", `${personsPath()}/erase`, { name });
+  return answer && request(answer === "same" ? { samePerson: true } : undefined);
+}
 
 /** Whether a new person of this name is meant, and not one with a similar name. */
 async function isMeantAsNew(name: string): Promise<boolean> {
@@ -43,7 +87,7 @@ async function isMeantAsNew(name: string): Promise<boolean> {
 
 function PersonDialog({ person, onSaved }: { person?: Person; onSaved: (saved: Person) => void }) {
   const [folders, setFolders] = useState(person?.folders ?? []);
-  const [everything, setEverything] = useState(person?.everything ?? true);
+  const [everything, setEverything] = useState(person?.everything ?? false);
   const choose = (chosen: string[], isEverything = false) => {
     setFolders(chosen);
     setEverything(isEverything);
@@ -52,7 +96,10 @@ function PersonDialog({ person, onSaved }: { person?: Person; onSaved: (saved: P
     if (!everything && folders.length === 0)
       throw new Error(t("Choose at least one folder, or the whole library."));
     if (!person && !(await isMeantAsNew(name))) return;
-    onSaved(await send<Person>("POST", personsPath(), { name, everything, folders }));
+    const saved = await addingPerson(name, (word) =>
+      send<Person>("POST", personsPath(), { name, everything, folders, ...word }),
+    );
+    if (saved) onSaved(saved);
   };
   return (
     <Dialog title={person ? t("Folders of {name}", { name: person.name }) : t("New person")}>
@@ -92,30 +139,54 @@ export async function editPerson(person?: Person): Promise<Person | undefined> {
   return result;
 }
 
+/** The members of a request that say for whom it is. With neither, the home decides. */
+export interface Holder {
+  person?: string;
+  owner?: true;
+}
+
 /**
- * The choice of whom a login or an app password is for. `person` is absent for the account itself,
- * and `field` where the home offers no persons.
+ * The choice of whom a login or an app password is for. An owner who has a family must choose each
+ * time, and `holder` is absent until then. `field` is absent where the home offers no persons.
  */
-export function useForWhom(): { person?: string; field?: VNode } {
+export function useForWhom() {
   const persons = useLoad(async () => (hasPersons() ? fetchPersons() : undefined));
-  const [{ chosen, isAdding }, setState] = useState<{ chosen?: Person; isAdding?: boolean }>({});
-  const all = persons.value;
-  if (!all) return {};
-  const choose = async (id: string) => {
-    if (id !== "new") return setState({ chosen: all.find((person) => person.id === id) });
-    setState({ chosen, isAdding: true });
+  const [{ id = "", isAdding }, setState] = useState<{ id?: string; isAdding?: boolean }>({});
+  const all = persons.value ?? [];
+  const mustChoose = all.some(({ name }) => nameKey(name) !== nameKey(tvPerson));
+  const chosen = all.find((person) => person.id === id);
+  let holder: Holder | undefined = mustChoose ? undefined : {};
+  if (chosen) holder = { person: chosen.name };
+  if (id === "owner") holder = { owner: true };
+  const choose = async (wanted: string) => {
+    if (wanted !== "new") return setState({ id: wanted });
+    setState({ id, isAdding: true });
     const added = await editPerson();
     if (added) persons.set([...all, added]);
-    setState({ chosen: added ?? chosen });
+    setState({ id: added?.id ?? id });
   };
-  const options = all.map(({ id, name }): [string, string] => [id, name]);
-  const field = (
-    <Select
-      label={t("For whom")}
-      options={[["", t("Me")], ...options, ["new", t("A new person …")]]}
-      value={isAdding ? "new" : (chosen?.id ?? "")}
-      onChange={(id) => void choose(id)}
-    />
+  const options = all.map((person): [string, string] => [person.id, person.name]);
+  options.unshift([mustChoose ? "owner" : "", t("Me")]);
+  if (mustChoose) options.unshift(["", t("Choose …")]);
+  const field = persons.value && (
+    <>
+      <Select
+        label={t("For whom")}
+        options={[...options, ["new", t("A new person …")]]}
+        value={isAdding ? "new" : id}
+        onChange={(wanted) => void choose(wanted)}
+      />
+      {chosen && <Sight key={id} person={chosen} />}
+      {holder?.owner && <p class="about">{t("Sees the whole library, and has your rights")}</p>}
+    </>
   );
-  return { person: chosen?.name, field };
+  const reset = () => setState({});
+  /** Posts `body` for whoever is chosen. */
+  const post = async <T,>(path: string, body: object) => {
+    if (!holder) throw new Error(t("Choose for whom it is."));
+    const answer = await send<T>("POST", path, { ...body, ...holder });
+    reset();
+    return answer;
+  };
+  return { holder, field, post, reset };
 }

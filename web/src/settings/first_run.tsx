@@ -54,7 +54,11 @@ function FoldersStep({ setup, reload, onNext }: StepProps) {
 
 function Code({ isForLan }: { isForLan?: boolean }) {
   const logins = useLogins().value?.logins;
-  return logins ? <Invitation logins={logins} isForLan={isForLan} isShownAtOnce /> : <Loading />;
+  return logins ? (
+    <Invitation logins={logins} holder={{}} isForLan={isForLan} isShownAtOnce />
+  ) : (
+    <Loading />
+  );
 }
 
 function WifiStep(props: StepProps) {

@@ -36,7 +36,8 @@ export async function finishRemotely(): Promise<void> {
   const [lan, https] = await Promise.all([get<LanStatus>("/lan"), get<HttpsStatus>("/https")]);
   const lanUrl = lan.enabled ? lan.url : undefined;
   const path = `${homePath(homeId.value)}/logins/invitations`;
-  const invitation = lanUrl && (await send<LoginInvitation>("POST", path, { lan: true }));
+  const invitation =
+    lanUrl && (await send<LoginInvitation>("POST", path, { lan: true, owner: true }));
   await send("POST", "/setup/finish");
   const showLastPage = () => {
     session.value = { signedIn: false };

@@ -18,16 +18,22 @@ import { useLan } from "./lan";
 import { Copyable } from "../ui/secret";
 import { Loaded } from "../ui/states";
 import { useForWhom } from "../household/person_choice";
+import { askAboutCreated } from "./revoke_login";
 import { latinDigits } from "../text/typed";
 import { t } from "../words/words";
 
-function RevokeButton(props: { name: string; path: string; effect: string; onDone: () => void }) {
+function RevokeButton(props: {
+  name: string;
+  path: string;
+  effect: string;
+  onDone: () => unknown;
+}) {
   const { name, path, effect, onDone } = props;
   const revoke = async () => {
     if (!(await confirm(t("Revoke “{name}”?", { name }), effect, t("Revoke")))) return;
     await send("DELETE", path);
     tell(t("“{name}” is revoked.", { name }));
-    onDone();
+    await onDone();
   };
   return (
     <Button label={t("Revoke {name}", { name })} onClick={revoke}>
@@ -154,7 +160,7 @@ function useAppPasswords() {
         name={name}
         path={`${path}/${id}`}
         effect={t("The app loses its access. What it has downloaded stays on the device.")}
-        onDone={passwords.reload}
+        onDone={() => (passwords.reload(), askAboutCreated("app-passwords", { id, name, ...rest }))}
       />
     </Entry>
   );
@@ -178,9 +184,9 @@ function useAppPasswords() {
 
 export function AppsPage() {
   const { path, list, reload } = useAppPasswords();
-  const { person, field } = useForWhom();
+  const { field, post } = useForWhom();
   const create = async (name: string, form: HTMLFormElement) => {
-    showPassword(await send<AppPassword>("POST", path, { name, person }));
+    showPassword(await post<AppPassword>(path, { name }));
     form.reset();
     reload();
   };
@@ -216,11 +222,11 @@ function DiscoveryNote() {
 
 export function TvAppsPage() {
   const { list, reload, address, lacksAddress } = useAppPasswords();
-  const { person, field } = useForWhom();
+  const { field, post } = useForWhom();
   const approve = async (code: string, days: string, form: HTMLFormElement) => {
     const expiresInS = days ? Number(days) * 86_400 : undefined;
     const path = `${homePath(homeId.value)}/logins/approve`;
-    const { name } = await send<Login>("POST", path, { code, person, expiresInS });
+    const { name } = await post<Login>(path, { code, expiresInS });
     form.reset();
     tell(t("{name} is signed in.", { name }));
     reload();

@@ -16,7 +16,12 @@ export function PersonInvitation({ person }: { person: string }) {
   useEffect(() => scrollTo(0, 0), []);
   const content = (value: Logins) =>
     (value.publicUrl ?? value.lanUrl) ? (
-      <Invitation logins={value.logins} person={person} isForLan={isForLan(value)} isShownAtOnce />
+      <Invitation
+        logins={value.logins}
+        holder={{ person }}
+        isForLan={isForLan(value)}
+        isShownAtOnce
+      />
     ) : (
       <p>
         {rich(

@@ -6,25 +6,26 @@ import { send } from "../requests/client";
 import type { Person } from "../api/types";
 import { useLoad } from "../ui/use_load";
 import { tell } from "../state/notices";
-import { homeId } from "../state/session";
 import { Button } from "../ui/controls";
 import { confirm } from "../ui/dialog";
 import { Entry, Panel } from "../ui/entry";
 import { Loaded } from "../ui/states";
-import { folderPath } from "../household/folder_choice";
-import { editPerson, fetchPersons, hasPersons, personsPath } from "../household/person_choice";
+import {
+  editPerson,
+  fetchPersons,
+  hasPersons,
+  personsPath,
+  useSight,
+} from "../household/person_choice";
 import { PersonInvitation } from "./person_invitation";
-import { isolated, t } from "../words/words";
+import { t } from "../words/words";
 
 function PersonEntry({ person, reload }: { person: Person; reload: () => void }) {
-  const { id, name, folders, everything, lostFolders } = person;
-  const paths = useLoad(
-    () => Promise.all(folders.map((folder) => folderPath(homeId.value, folder))),
-    folders.join(),
-  );
+  const { id, name } = person;
+  const sight = useSight(person);
   const remove = async () => {
     const effect = t(
-      "Their phones are signed out, and their app passwords stop working. Their playlists and favourites return if you add this name again, unless you erase them first.",
+      "Their phones are signed out, and their app passwords stop working. Their playlists and favourites are kept in case they return, unless you erase them first.",
     );
     if (!(await confirm(t("Remove {name}?", { name }), effect, t("Remove")))) return;
     await send("DELETE", `${personsPath()}/${id}`);
@@ -39,15 +40,8 @@ function PersonEntry({ person, reload }: { person: Person; reload: () => void })
     await send("POST", `${personsPath()}/erase`, { name });
     tell(t("The data of {name} is erased.", { name }));
   };
-  const some = paths.value
-    ? t("Sees only {folders}", { folders: paths.value.map(isolated).join(", ") })
-    : t("Sees only some folders");
-  const limit =
-    lostFolders?.length === folders.length
-      ? t("Sees nothing, because each folder that they were given is gone")
-      : some;
   return (
-    <Entry title={name} about={everything ? t("Sees the whole library") : limit}>
+    <Entry title={name} about={sight}>
       <Button
         icon={mdiFolderOutline}
         label={t("Choose the folders of {name}", { name })}

@@ -18,7 +18,7 @@ import { Failure, Loaded, Loading } from "../ui/states";
 import { HomeSetting } from "./home_settings";
 import { NeedsServer } from "./join";
 import { AddressChange, LanSwitch, useLan, VpnSwitches } from "./lan";
-import { useForWhom } from "../household/person_choice";
+import { useForWhom, type Holder } from "../household/person_choice";
 import { revokeLogin } from "./revoke_login";
 import { latinDigits } from "../text/typed";
 import { rich, t } from "../words/words";
@@ -97,14 +97,17 @@ export function Invitation({
   isForLan,
   origin,
   isShownAtOnce,
-  person,
+  holder,
+  onUsed,
 }: {
   logins?: Login[];
   isForLan?: boolean;
   /** Replaces that of the link. */
   origin?: string;
   isShownAtOnce?: boolean;
-  person?: string;
+  /** Absent while nobody is chosen. */
+  holder: Holder | undefined;
+  onUsed?: () => void;
 }) {
   const [isShown, setShown] = useState(isShownAtOnce);
   const [known, setKnown] = useState(logins);
@@ -114,18 +117,19 @@ export function Invitation({
     if (!newcomer || !isShown) return;
     tell(t("{name} is signed in.", { name: newcomer.name }));
     setShown(false);
+    onUsed?.();
   }, [logins]);
-  if (isShown)
+  if (isShown && holder)
     return (
       <InvitationCode
         isForLan={isForLan}
         origin={origin}
-        person={person}
+        holder={holder}
         onExpired={() => setShown(false)}
       />
     );
   return (
-    <Button icon={mdiQrcode} class="primary" onClick={() => setShown(true)}>
+    <Button icon={mdiQrcode} class="primary" disabled={!holder} onClick={() => setShown(true)}>
       {t("Show a QR code")}
     </Button>
   );
@@ -134,11 +138,12 @@ export function Invitation({
 function InvitationCode(props: {
   isForLan?: boolean;
   origin?: string;
-  person?: string;
+  holder: Holder;
   onExpired: () => void;
 }) {
-  const { isForLan, origin, person, onExpired } = props;
-  const body = { lan: isForLan || undefined, person };
+  const { isForLan, origin, holder, onExpired } = props;
+  const { person } = holder;
+  const body = { lan: isForLan || undefined, ...holder };
   const invitation = useLoad(
     () => send<LoginInvitation>("POST", `${loginsPath()}/invitations`, body),
     isForLan ? "lan" : "",
@@ -175,7 +180,7 @@ function InvitationCode(props: {
 
 function Logins({ logins, reload }: { logins: Login[]; reload: () => void }) {
   const revoke = async (login: Login) => {
-    if (!(await revokeLogin(login))) return;
+    if (!(await revokeLogin(login, reload))) return;
     // This browser's login may be the revoked one, or may have ended with it.
     await loadSession();
     reload();
@@ -237,8 +242,8 @@ function ProxyPanel() {
 }
 
 /** A login that holds only at the LAN address can let others in only there. */
-function Invitations(props: Logins & { person?: string; vpnUrl?: string }) {
-  const { logins, publicUrl, lanUrl, vpnUrl, person } = props;
+function Invitations(props: Logins & { holder?: Holder; vpnUrl?: string; onUsed: () => void }) {
+  const { logins, publicUrl, lanUrl, vpnUrl, holder, onUsed } = props;
   const [wanted, setWanted] = useState("");
   const isLanOnly = logins.some(({ isCurrent, lanOnly }) => isCurrent && lanOnly);
   const addresses: [string, string][] = [];
@@ -257,8 +262,9 @@ function Invitations(props: Logins & { person?: string; vpnUrl?: string }) {
         />
       )}
       <Invitation
-        key={person}
-        person={person}
+        key={JSON.stringify(holder)}
+        holder={holder}
+        onUsed={onUsed}
         logins={logins}
         isForLan={address !== "public"}
         origin={address === "vpn" ? vpnUrl : undefined}
@@ -269,14 +275,15 @@ function Invitations(props: Logins & { person?: string; vpnUrl?: string }) {
 
 export function PhonePage() {
   const logins = useLogins();
-  const { person, field } = useForWhom();
+  const { holder, field, post, reset } = useForWhom();
+  const person = holder?.person;
   const [vpnUrl, setVpnUrl] = useState<string>();
   const onLanChanged = (url?: string) => {
     setVpnUrl(url);
     logins.reload();
   };
   const approve = async (code: string, form: HTMLFormElement) => {
-    const { name } = await send<Login>("POST", `${loginsPath()}/approve`, { code, person });
+    const { name } = await post<Login>(`${loginsPath()}/approve`, { code });
     form.reset();
     tell(t("{name} is signed in.", { name }));
     logins.reload();
@@ -295,7 +302,7 @@ export function PhonePage() {
       {logins.value && hasAddress && (
         <Panel title={t("Sign in a phone")}>
           {field}
-          <Invitations {...logins.value} person={person} vpnUrl={vpnUrl} />
+          <Invitations {...logins.value} holder={holder} vpnUrl={vpnUrl} onUsed={reset} />
           <Form
             submit={t("Approve")}
             onSubmit={(read, form) => approve(latinDigits(read("code")), form)}

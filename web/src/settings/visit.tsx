@@ -6,7 +6,7 @@ import type { Visit } from "../api/types";
 import { facts, homeName, when } from "../text/format";
 import { useLoad } from "../ui/use_load";
 import { homeId, homes } from "../state/session";
-import { Button, Field, Form, Select, verbatim } from "../ui/controls";
+import { Button, Check, Field, Form, Select, verbatim } from "../ui/controls";
 import { Entry, Panel } from "../ui/entry";
 import { Loaded } from "../ui/states";
 import { FolderChoice } from "../household/folder_choice";
@@ -27,9 +27,15 @@ const durations: [string, string][] = [
 
 function Start({ visit, reload }: { visit: Visit; reload: () => void }) {
   const home = homeId.value;
-  const [chosen, setChosen] = useState<string[]>([]);
+  const [{ chosen, everything }, setChoice] = useState({
+    chosen: [] as string[],
+    everything: false,
+  });
   const start = async (read: (name: string) => string) => {
+    if (!everything && chosen.length === 0)
+      throw new Error(t("Choose at least one folder, or the whole library."));
     await send("POST", "/visit", {
+      everything,
       folders: chosen.map((id) => `${home}:${id}`),
       seconds: Number(read("hours")) * 3600,
       interface: read("interface") || undefined,
@@ -45,12 +51,17 @@ function Start({ visit, reload }: { visit: Visit; reload: () => void }) {
         )}
       </p>
       <Form submit={t("Start the visit")} onSubmit={start}>
+        <Check
+          label={t("Anybody at the TV sees everything")}
+          checked={everything}
+          onChange={(isOn) => setChoice({ chosen: [], everything: isOn })}
+        />
         {home && (
           <FolderChoice
             home={home}
-            legend={t("Folders to show. If you choose none, everything is shown.")}
+            legend={t("Or they see only these folders")}
             chosen={chosen}
-            onChange={setChosen}
+            onChange={(folders) => setChoice({ chosen: folders, everything: false })}
           />
         )}
         <Select label={t("Duration")} name="hours" options={durations} />

@@ -54,7 +54,7 @@ class EveningTest(FamilySite):
         self.owner.send("PUT", f"/api/v1/{self.owner.home}/items/{salt['id']}/watched")
         self.assertEqual(titles(self.listed("films", unwatched="true", genre="Drama")), ["Snow"])
         self.assertEqual(titles(self.listed("films", unwatched="true")), ["Sand", "Snow"])
-        self.pc.run("person", "add", "Kim")
+        self.pc.run("person", "add", "Kim", "--everything")
         child = self.phone("--person", "Kim")
         self.assertEqual(len(self.listed("films", child, unwatched="true")), 3)
         for query in ("albums?genre=Drama", "films?unwatched=maybe", "films?genre=" + "x" * 300):

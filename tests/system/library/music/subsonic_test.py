@@ -278,7 +278,18 @@ class SubsonicTest(SubsonicSite):
         self.cluster.run("app-password", "revoke", login["id"], "--with-created")
         self.assertEqual(self.cluster.https(share["url"])[0], 404)
 
+    def test_a_share_that_was_made_through_a_gateway_can_end_with_the_password(self):
+        login = self.new_password("lost laptop")
+        app = App(self.gateway_app.send, login["user"], login["password"])
+        (share,) = app.call("createShare", id=self.songs["Cliff"])["shares"]["share"]
+        self.assertIn(b'the link "Cliff"',
+                      self.cluster.run("app-password", "revoke", login["id"]).stdout)
+        self.cluster.run("app-password", "revoke", login["id"], "--with-created")
+        self.assertEqual(self.cluster.https(share["url"])[0], 404)
+
     def test_a_family_member_has_no_shares(self):
+        self.cluster.run("person", "add", "Ben", "--everything")
+        self.addCleanup(self.cluster.run, "person", "remove", "Ben")
         login = json.loads(self.cluster.run("app-password", "create", "--person", "Ben",
                                             "--json").stdout)
         app = App(self.cluster.https, login["user"], login["password"])

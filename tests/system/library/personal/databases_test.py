@@ -42,7 +42,7 @@ class DatabasesTest(FamilySite):
 
     def test_a_running_server_gives_each_user_their_history_once(self) -> None:
         self.running(write_plex(self.old, self.media))
-        self.pc.run("person", "add", "Ben")
+        self.pc.run("person", "add", "Ben", "--everything")
         ben, stamps = self.phone("--person", "Ben"), {
             file: file.stat().st_mtime_ns for file in self.old.iterdir()}
         command = ("personal", "import", self.old / PLEX, "--user")

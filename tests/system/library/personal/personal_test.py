@@ -120,7 +120,7 @@ class PersonalTest(unittest.TestCase):
 
     def test_a_gateway_erases_a_persons_data(self):
         self.send("POST", "persons/erase", {"name": "Ben"}, 404)
-        self.send("POST", "persons", {"name": "Ben"}, 201)
+        self.send("POST", "persons", {"name": "Ben", "everything": True}, 201)
         self.assertEqual(self.command("person", "erase", "ben"), {"name": "ben"})
 
     def test_a_search_forgives_a_typo_and_a_mix_follows_a_song(self):
