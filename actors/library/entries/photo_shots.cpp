@@ -2,6 +2,7 @@
 
 #include "actors/library/entries/catalogue_store.hpp"
 #include "actors/library/names/capture_dates.hpp"
+#include "actors/library/names/edit_suffixes.hpp"
 #include "actors/library/names/text_folding.hpp"
 #include "messages/base/text.hpp"
 
@@ -25,11 +26,6 @@ struct ShotName {
   std::string shot;  ///< The lower-case stem without edit suffixes, equal for all files of a photo.
   ShotForm form = ShotForm::plain;
 };
-
-/// The suffixes that Google Photos, Lightroom and Apple's exports add to the name of an edit.
-constexpr std::array<std::string_view, 12> edit_suffixes{
-    "-edited",  "_edited",     " (edited)",   "-edit",    "-effects",   "-bearbeitet",
-    "-bewerkt", "-modificato", "-ha editado", "-editado", "-edytowane", "-modifié"};
 
 bool is_camera_raw(std::string_view mime) {
   constexpr std::array<std::string_view, 15> makers{
@@ -58,13 +54,12 @@ bool take_edit_mark(std::string& stem) {
     return true;
   }
   const auto unnumbered = std::string_view(stem).substr(0, is_numbered ? cut : stem.size());
-  for (const auto suffix : edit_suffixes) {
-    if (unnumbered.ends_with(suffix)) {
-      stem.resize(unnumbered.size() - suffix.size());
-      return true;
-    }
+  const auto original_bytes = without_edit_suffix(unnumbered).size();
+  if (original_bytes == unnumbered.size()) {
+    return false;
   }
-  return false;
+  stem.resize(original_bytes);
+  return true;
 }
 
 ShotName shot_name_of(const CatalogueStore& store, const StoredEntry& photo) {
