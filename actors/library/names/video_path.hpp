@@ -12,6 +12,9 @@
 
 namespace hearth::home {
 
+/// A video of this length is a film, unless something shows that it is not.
+inline constexpr std::uint64_t feature_film_ms_min = std::uint64_t{40} * 60'000;
+
 /// What a folder holds, judged by its whole name, such as "Movies", "TV", "Extras" or "CD1".
 enum class Shelf : std::uint8_t { none, films, series, family, mixed, extras, maybe_extras, disc };
 

@@ -19,8 +19,6 @@ namespace hearth::home {
 
 namespace {
 
-constexpr std::uint64_t feature_film_ms_min = std::uint64_t{40} * 60'000;
-
 std::optional<NameMatch> find_extra_suffix(std::string_view name) {
   static const NamePattern suffix(
       R"((?:(?:^|[._-]| - )(trailer|sample|featurette|behindthescenes|deletedscene|deleted|)"

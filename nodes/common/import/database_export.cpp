@@ -12,6 +12,7 @@
 #include <fcntl.h>
 #include <fmt/format.h>
 #include <linux/openat2.h>
+#include <nlohmann/json.hpp>
 #include <poll.h>
 #include <sys/sendfile.h>
 #include <sys/stat.h>
@@ -89,7 +90,8 @@ fs::path database_in(const fs::path& path) {
 /// DatabaseCopy holds nameless copies, which vanish however this process ends.
 class DatabaseCopy {
  public:
-  explicit DatabaseCopy(fs::path scratch) : scratch_(std::move(scratch)) {}
+  explicit DatabaseCopy(fs::path scratch, std::function<bool()> stopped = {})
+      : scratch_(std::move(scratch)), stopped_(std::move(stopped)) {}
 
   /// Copies `file` and then its write-ahead log. A running server changes the file only by moving
   /// pages there from the log, and the log keeps them until it begins anew with another header. So
@@ -109,8 +111,9 @@ class DatabaseCopy {
     return database_refusal(file, "keeps changing: wait until its server is idle, or stop it");
   }
 
-  /// Returns what the reader has written, or nothing if that is too much or too late.
-  [[nodiscard]] Result<std::string> read() const {
+  /// Returns what the reader has written, or nothing if that is too much or too late. `mode` is
+  /// the argument of `hearth-prober`.
+  [[nodiscard]] Result<std::string> read(const char* mode) const {
     std::array<int, 2> ends{-1, -1};
     if (::pipe2(ends.data(), O_CLOEXEC) != 0) {
       return Error{ErrorCode::overloaded, "cannot start the reader of databases"};
@@ -120,14 +123,14 @@ class DatabaseCopy {
     sandbox::ChildStreams streams{.output = childs_end.get()};
     std::ranges::transform(copies_, std::back_inserter(streams.more), &UniqueFd::get);
     const auto child =
-        sandbox::ChildProcess::spawn({companion_program("hearth-prober"), "database"}, streams);
+        sandbox::ChildProcess::spawn({companion_program("hearth-prober"), mode}, streams);
     if (!child) {
       return child.error();
     }
     childs_end.reset();
     std::string text;
     std::vector<char> chunk(std::size_t{64} << 10U);
-    while (DatabaseClock::now() < deadline_ && text.size() <= 2 * database_export_bytes_max) {
+    while (!is_over() && text.size() <= 2 * database_export_bytes_max) {
       if (pollfd readable{output.get(), POLLIN, 0}; ::poll(&readable, 1, 1000) <= 0) {
         continue;
       }
@@ -141,6 +144,10 @@ class DatabaseCopy {
   }
 
  private:
+  [[nodiscard]] bool is_over() const {
+    return DatabaseClock::now() > deadline_ || (stopped_ && stopped_());
+  }
+
   /// The header of the log, or without one, when the file itself last changed.
   static std::string generation_of(const fs::path& file) {
     constexpr std::size_t header_bytes = 32;
@@ -177,7 +184,7 @@ class DatabaseCopy {
     ssize_t sent = target ? 1 : -1;
     constexpr std::size_t step_bytes = std::size_t{16} << 20U;
     for (off_t at = 0; sent > 0 && static_cast<std::uintmax_t>(at) < size;) {
-      if (DatabaseClock::now() > deadline_) {
+      if (is_over()) {
         return database_refusal(file, "is not copied within five minutes: put it on a faster disk");
       }
       sent = ::sendfile(target.get(), source.get(), &at, step_bytes);
@@ -186,6 +193,7 @@ class DatabaseCopy {
   }
 
   fs::path scratch_;
+  std::function<bool()> stopped_;
   DatabaseClock::time_point deadline_ = DatabaseClock::now() + database_patience;
   std::vector<UniqueFd> copies_;
 };
@@ -238,7 +246,7 @@ Result<std::string> export_database(const fs::path& path, const fs::path& scratc
   } else if (name == "jellyfin.db") {
     HEARTH_TRY(copy.add(file.parent_path() / "library.db"));
   }
-  HEARTH_TRY_VALUE(text, copy.read());
+  HEARTH_TRY_VALUE(text, copy.read("database"));
   if (text.starts_with('{') && input::check_json(text)) {
     return std::move(text);
   }
@@ -248,6 +256,45 @@ Result<std::string> export_database(const fs::path& path, const fs::path& scratc
                                     ? shortened(text, refusal_bytes_max)
                                     : "could not be read within five minutes and 2 GiB of memory: "
                                       "choose one of that server's backups");
+}
+
+Result<std::vector<std::string>> hidden_in_apple_photos(const fs::path& file,
+                                                        const fs::path& scratch,
+                                                        const std::function<bool()>& stopped) {
+  for (const auto& part : {file, fs::path(file.native() + "-wal")}) {
+    if (open_plain(part)) {
+      continue;
+    }
+    if (const int number = errno; number != ENOENT || part == file) {
+      return database_refusal(
+          part, fmt::format("cannot be opened ({}): copy the whole library, and let the user who "
+                            "runs Hearth read it",
+                            std::generic_category().message(number)));
+    }
+  }
+  DatabaseCopy copy(scratch, stopped);
+  const auto added = copy.add(file);
+  const auto text = added ? copy.read("photos") : Result<std::string>(added.error());
+  if (stopped()) {
+    return Error{ErrorCode::stopping, "the scan was interrupted"};
+  }
+  HEARTH_TRY(text);
+  if (text.value().empty()) {
+    return Error{ErrorCode::timed_out, "hearth-prober gave no answer: scan again"};
+  }
+  const auto answer = input::json_or_null<nlohmann::json>(text.value());
+  if (!answer.contains("hidden")) {
+    return database_refusal(file,
+                            "is damaged, or from a version of Photos that Hearth does not know: "
+                            "copy the library again while Photos is closed, or export its photos");
+  }
+  std::vector<std::string> names;
+  for (const auto& name : answer.at("hidden")) {
+    if (name.is_string()) {
+      names.push_back(name.get<std::string>());
+    }
+  }
+  return names;
 }
 
 }  // namespace hearth::moving

@@ -1,11 +1,12 @@
 #pragma once
 // Reads every user's history from the database of Plex or Jellyfin, also while that server runs.
-// All functions block on the disk.
+// It also reads what a library of Apple Photos hides. All functions block on the disk.
 
 #include "messages/base/result.hpp"
 #include "messages/base/types.hpp"
 
 #include <filesystem>
+#include <functional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -33,5 +34,12 @@ inline constexpr std::string_view no_server_database =
 /// them. Errors: `value_invalid`, `disk_full`, and those of starting that program.
 [[nodiscard]] Result<std::string> export_database(const std::filesystem::path& path,
                                                   const std::filesystem::path& scratch);
+
+/// Returns the UUIDs of the assets that are hidden or recently deleted, and the paths of their
+/// originals in the library. The database `file` is copied and parsed as by `export_database`, and
+/// the errors are the same. `stopped` is asked at least once a second, and gives `stopping`.
+[[nodiscard]] Result<std::vector<std::string>> hidden_in_apple_photos(
+    const std::filesystem::path& file, const std::filesystem::path& scratch,
+    const std::function<bool()>& stopped);
 
 }  // namespace hearth::moving

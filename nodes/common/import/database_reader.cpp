@@ -116,11 +116,7 @@ class ServerDatabase {
  public:
   /// Returns the export, or the reason why there is none.
   std::string read() {
-    sqlite3_open_v2("3", &db_, SQLITE_OPEN_READONLY, nullptr);
-    // Plex sorts an index with a collation of its own. No query here depends on that order.
-    sqlite3_create_collation(db_, "icu_root", SQLITE_UTF8, nullptr, [](auto...) { return 0; });
-    // With an exclusive lock, SQLite keeps the index of the log in memory instead of a file.
-    run("PRAGMA locking_mode = EXCLUSIVE; PRAGMA temp_store = MEMORY; PRAGMA trusted_schema = OFF");
+    open();
     const auto* server = has("metadata_item_settings") ? prepare_plex() : prepare_jellyfin();
     run(embedded_file("history.sql"));
     text_ = fmt::format(R"({{"server":"{}","users":[)", server);
@@ -135,7 +131,39 @@ class ServerDatabase {
     return problem_.empty() ? std::move(text_) + "]}" : problem_;
   }
 
+  /// Returns the UUIDs and the paths of the assets that Apple Photos hides or has recently deleted.
+  /// The tables are as the program osxphotos reads them.
+  std::string read_apple_photos() {
+    open();
+    std::string query =
+        "SELECT 'Masters/' || imagePath AS path FROM RKMaster WHERE uuid IN "
+        "(SELECT masterUuid FROM RKVersion WHERE isHidden <> 0 OR isInTrash <> 0)";
+    if (const auto* table = has("ZASSET") ? "ZASSET" : "ZGENERICASSET"; has(table)) {
+      query = fmt::format(
+          "SELECT ZUUID AS uuid, 'originals/' || ZDIRECTORY || '/' || ZFILENAME AS path FROM {} "
+          "WHERE ZHIDDEN <> 0 OR ZTRASHEDSTATE <> 0",
+          table);
+    } else {
+      need({"RKMaster", "RKVersion"});
+    }
+    text_ = R"({"hidden":[)";
+    each(query, nullptr, [this](sqlite3_stmt* asset) {
+      for (const auto& name : members_of(asset)) {
+        write(name);
+      }
+    });
+    return problem_.empty() ? std::move(text_) + "]}" : problem_;
+  }
+
  private:
+  void open() {
+    sqlite3_open_v2("3", &db_, SQLITE_OPEN_READONLY, nullptr);
+    // Plex sorts an index with a collation of its own. No query here depends on that order.
+    sqlite3_create_collation(db_, "icu_root", SQLITE_UTF8, nullptr, [](auto...) { return 0; });
+    // With an exclusive lock, SQLite keeps the index of the log in memory instead of a file.
+    run("PRAGMA locking_mode = EXCLUSIVE; PRAGMA temp_store = MEMORY; PRAGMA trusted_schema = OFF");
+  }
+
   void fail(std::string problem) {
     if (problem_.empty()) {
       problem_ = std::move(problem);
@@ -323,13 +351,14 @@ class ServerDatabase {
 
 }  // namespace
 
-int run_database_reader() {
+int run_database_reader(DatabaseOf program) {
   ::prctl(PR_SET_PDEATHSIG, SIGKILL);
   use_inherited_files();
   if (!sandbox::confine({.memory_bytes_max = std::uint64_t{2} << 30U})) {
     return sandbox::exit_not_confined;
   }
-  const auto text = ServerDatabase().read();
+  ServerDatabase database;
+  const auto text = program == DatabaseOf::server ? database.read() : database.read_apple_photos();
   const BytesView bytes(reinterpret_cast<const std::uint8_t*>(text.data()), text.size());
   return write_all_bytes(STDOUT_FILENO, bytes) ? EXIT_SUCCESS : EXIT_FAILURE;
 }

@@ -71,6 +71,7 @@ home::ScannerOptions scanner_options(const HomeOptions& options) {
   scan.progress_bar = !options.node.is_embedded && ::isatty(STDERR_FILENO) != 0;
   scan.follow_symlinks = options.follow_symlinks;
   scan.sweep_period = options.sweep_period;
+  scan.scratch = options.node.data.string();
   scan.leads_outside = [data = options.node.data, given = options.media_roots,
                         are_fixed = !fixing_origin(options.media_roots_origin).empty()](
                            const std::filesystem::path& folder) {

@@ -16,7 +16,7 @@ hearth_layer(node_scan FOLDER nodes/home/scan
     scan_report.cpp scan_run.cpp scanner.cpp drive_watcher.cpp folder_scanner.cpp folder_watcher.cpp
     scan_ledger.cpp sidecars.cpp skip_rules.cpp song_files.cpp cue_files.cpp cue_text.cpp
     descriptions.cpp film_lookup.cpp folder_listing.cpp used_sidecars.cpp
-    move_origins.cpp exclusions.cpp found_file.cpp hidden_media.cpp
+    move_origins.cpp exclusions.cpp found_file.cpp hidden_media.cpp apple_photos.cpp
   HEADERS
     descriptions.hpp film_lookup.hpp disc_playlist.hpp
     cue_files.hpp cue_text.hpp
@@ -24,12 +24,12 @@ hearth_layer(node_scan FOLDER nodes/home/scan
     decode/ascii.hpp media_file.hpp media_type.hpp probe_answer.hpp probe_socket.hpp
     probe_worker.hpp scanner.hpp sidecars.hpp skip_rules.hpp song_files.hpp
   INTERNAL
-    move_origins.hpp exclusions.hpp hidden_media.hpp
+    move_origins.hpp exclusions.hpp hidden_media.hpp apple_photos.hpp
     drive_watcher.hpp folder_scanner.hpp disk_status.hpp folder_walk.hpp folder_watcher.hpp
     probe_lane.hpp
     scan_ledger.hpp scan_report.hpp scan_run.hpp folder_listing.hpp used_sidecars.hpp
   PUBLIC hearth::machines hearth::node_sandbox hearth::node_support
-  PRIVATE fmt::fmt PkgConfig::XXHASH Threads::Threads)
+  PRIVATE fmt::fmt hearth::node_import PkgConfig::XXHASH Threads::Threads)
 
 # What parses untrusted media, and the program around it: apart, so that a file that breaks a
 # parser breaks nothing else, and so that `hearth` links neither these parsers nor their licences.

@@ -3,6 +3,7 @@
 #include "actors/library/entries/artwork.hpp"
 #include "actors/library/entries/item_trace.hpp"
 #include "actors/library/names/capture_dates.hpp"
+#include "actors/library/names/edit_suffixes.hpp"
 #include "actors/library/names/film_names.hpp"
 #include "actors/library/names/name_pattern.hpp"
 #include "actors/library/names/stable_hash.hpp"
@@ -73,11 +74,12 @@ ReadDescriptions sort_descriptions(const Descriptions& descriptions, std::string
   ReadDescriptions read;
   for (std::size_t i = 0; i < descriptions.paths.size(); ++i) {
     const auto& path = descriptions.paths[i];
-    if (path.starts_with('/') != takes_kept) {
+    const auto extension = description_extension(path);
+    if (path.starts_with('/') != takes_kept ||
+        (descriptions.has_borrowed_json && extension == "json")) {
       continue;
     }
     const auto& answer = descriptions.answers.at(i + 1);
-    const auto extension = description_extension(path);
     if (is_series_nfo(path)) {  // Even one that holds only a URL marks its folder.
       read.series = {std::string(split_path(path).first),
                      answer.title,
@@ -207,6 +209,7 @@ FolderDescriptions::FolderDescriptions(std::string folder, const FolderListing& 
     if (const auto extension = description_extension(name); !extension.empty()) {
       const auto lower = ascii_lower(name);
       names_.emplace(extension == "json" ? takeout_key(lower) : lower, name);
+      has_json_ = has_json_ || extension == "json";
     } else if (is_film_name(name)) {
       videos.push_back(name);
     }
@@ -246,20 +249,35 @@ std::string FolderDescriptions::path_named(const std::string& lower_name) const 
 
 /// An edited photo has the JSON file of its original.
 std::string FolderDescriptions::takeout_path(const std::string& lower_name) const {
-  static const NamePattern edited(
-      "-(?:edited|effects|bearbeitet|bewerkt|modifié|modificato|editado|ha editado|edytowane)$");
   const std::string whole_stem(stem_of(lower_name));
   const auto extension = lower_name.substr(whole_stem.size());
   auto path = path_named(clipped_by_takeout(lower_name) + ".json");
   auto stem = whole_stem;
   const auto number = take_copy_number(stem) + ".json";
-  if (const auto found = path.empty() ? edited.find(stem) : std::nullopt) {
-    stem.resize(found->before.size());
+  if (path.empty()) {
+    stem.resize(without_edit_suffix(stem).size());
   }
   for (const auto& name : {stem + extension, stem}) {
     path = path.empty() ? path_named(clipped_by_takeout(name).append(number)) : path;
   }
   return path;
+}
+
+/// Takeout has more suffixes for edits than are known, cuts them off in long names, and saves the
+/// edit of a HEIC file as JPEG.
+std::string FolderDescriptions::borrowed_takeout_path(const std::string& lower_name) const {
+  std::string stem(stem_of(lower_name));
+  const auto own_extension = lower_name.substr(stem.size());
+  const auto number = take_copy_number(stem);
+  for (auto cut = stem.rfind('-'); cut != std::string::npos; cut = stem.rfind('-')) {
+    stem.resize(cut);
+    for (const auto* extension : {own_extension.c_str(), ".heic", ".jpg", ".jpeg", ".png"}) {
+      if (auto path = takeout_path((stem + number).append(extension)); !path.empty()) {
+        return path;
+      }
+    }
+  }
+  return {};
 }
 
 /// The parts and the versions of a film may share one file, which has only the name of the film.
@@ -313,6 +331,10 @@ std::unique_ptr<Descriptions> FolderDescriptions::of(std::string_view name,
       if (is_video && takeout.empty()) {
         takeout = takeout_path(film_key(name) + extension);
       }
+    }
+    if (takeout.empty() && has_json_) {
+      takeout = borrowed_takeout_path(lower);
+      found->has_borrowed_json = !takeout.empty();
     }
     add(takeout);
     add(is_video ? nfo_path(name, found->is_alone) : std::string());

@@ -35,6 +35,8 @@ struct Descriptions {
   bool is_poster = false;   ///< A picture with the name of a film beside it.
   std::uint32_t stamp = 0;  ///< For `DiskState::sidecars`. It is never zero.
   std::unique_ptr<LookedUp> looked_up = {};
+  /// Its JSON file is that of a photo of which it may be an edit. That can hide it, and no more.
+  bool has_borrowed_json = false;
 };
 
 /// FolderDescriptions finds the descriptions of the files in one folder.
@@ -58,6 +60,7 @@ class FolderDescriptions {
  private:
   [[nodiscard]] std::string path_named(const std::string& lower_name) const;
   [[nodiscard]] std::string takeout_path(const std::string& lower_name) const;
+  [[nodiscard]] std::string borrowed_takeout_path(const std::string& lower_name) const;
   [[nodiscard]] std::string nfo_path(std::string_view name, bool is_alone) const;
 
   std::string folder_;
@@ -66,6 +69,7 @@ class FolderDescriptions {
   std::string series_nfo_;                    ///< Its own, or else that of the folder above.
   std::set<std::string> film_keys_;  ///< Of the videos that are named like films or episodes.
   std::vector<std::string> playlist_;
+  bool has_json_ = false;
   bool holds_one_film_ = false;
   bool has_camera_photos_ = false;
 };

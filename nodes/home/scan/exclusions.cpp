@@ -2,11 +2,23 @@
 
 #include "actors/library/entries/scan_scope.hpp"
 #include "actors/library/names/text_folding.hpp"
+#include "messages/base/text.hpp"
 
 #include <algorithm>
 #include <unistd.h>
 
 namespace hearth::home {
+
+namespace {
+
+/// "Google Photos" is translated too, as in "Google Fotos" and "Zdjęcia Google".
+bool is_named_like_takeout(std::string_view path) {
+  const auto [above, name] = split_path(path);
+  return ascii_lower(name).find("google") != std::string::npos || name.starts_with("Takeout") ||
+         split_path(above).second.starts_with("Takeout");
+}
+
+}  // namespace
 
 ExclusionText read_exclusion_file(const std::string& root, const std::string& path,
                                   bool is_linked) {
@@ -26,6 +38,25 @@ ExclusionText read_exclusion_file(const std::string& root, const std::string& pa
   return content;
 }
 
+Exclusions Exclusions::above(const std::string& root) {
+  Exclusions outer;
+  outer.is_takeout_ = is_named_like_takeout(root);
+  const auto* jellyfin = exclusion_file_named(".ignore");
+  for (std::string_view folder = root; folder.find('/') != std::string_view::npos;) {
+    folder = split_path(folder).first;
+    const auto text =
+        read_exclusion_file(std::string(folder) + '/', std::string(jellyfin->name), false);
+    if (const auto* content = std::get_if<std::string>(&text)) {
+      const auto rules = std::make_shared<IgnoreRules>(*content, "", nullptr);
+      rules->move_above(std::string_view(root).substr(folder.size()));
+      outer.programs_.at(static_cast<std::size_t>(jellyfin - exclusion_files.data())).rules =
+          rules->has_patterns() ? rules : nullptr;
+      break;
+    }
+  }
+  return outer;
+}
+
 std::optional<Exclusions> Exclusions::enter(const std::string& path, const FolderListing& listing,
                                             const Read& read) const {
   auto inner = *this;
@@ -41,6 +72,18 @@ std::optional<Exclusions> Exclusions::enter(const std::string& path, const Folde
   };
   inner.is_on_phone_ = is_on_phone_ || split_path(path).second == "DCIM" ||
                        (has_folder("DCIM") && has_folder("Android"));
+  // The owner has chosen the media folder, so it is no bin whatever its name.
+  if (!path.empty()) {
+    inner.apple_ =
+        apple_.below(std::string_view(path).substr(folder_.size() + (folder_.empty() ? 0 : 1)));
+    inner.is_in_takeout_bin_ =
+        is_in_takeout_bin_ || is_takeout_bin(split_path(path).second, is_takeout_);
+    inner.is_takeout_ = is_named_like_takeout(path);
+  }
+  inner.is_takeout_ =
+      inner.is_takeout_ || std::ranges::any_of(listing.folders, [](const std::string& name) {
+        return name.starts_with("Photos from ");
+      });
   for (const auto* names : {&listing.files, &listing.folders}) {  // Symlinks are among the folders.
     for (const auto& name : *names) {
       const auto* file = exclusion_file_named(name);
@@ -107,7 +150,8 @@ std::string_view Exclusions::reason_for(const std::string& name, bool is_folder,
       return file.reason;
     }
   }
-  return {};
+  return kind == Hides::everything && apple_.hides(name, is_folder) ? hidden_by_apple
+                                                                    : std::string_view();
 }
 
 }  // namespace hearth::home

@@ -1,12 +1,11 @@
 #include "nodes/home/scan/folder_listing.hpp"
 
 #include "actors/library/entries/scan_scope.hpp"
+#include "nodes/home/scan/media_type.hpp"
 
 #include <algorithm>
-#include <cstdlib>
 #include <dirent.h>
 #include <fcntl.h>
-#include <filesystem>
 #include <sys/stat.h>
 
 namespace hearth::home {
@@ -37,7 +36,7 @@ std::optional<FolderListing> read_listing(int fd, const std::function<bool()>& s
   return listing;
 }
 
-PassedOver drop_skipped(const std::string& root, const std::string& path, FolderListing& listing,
+PassedOver drop_skipped(const std::string& path, FolderListing& listing,
                         const Exclusions& exclusions, HiddenPlaces& hidden) {
   PassedOver passed;
   for (const bool is_folder : {false, true}) {
@@ -50,8 +49,8 @@ PassedOver drop_skipped(const std::string& root, const std::string& path, Folder
         return true;
       }
       auto reason = exclusions.reason_for(name, is_folder, Hides::everything);
-      if (reason.empty() && is_folder && is_apple_derivative(path.empty() ? root : path, name)) {
-        reason = hidden_by_apple;
+      if (reason.empty() && is_hidden_name(name) && (is_folder || media_type_of(name) != nullptr)) {
+        reason = hidden_by_system;
       }
       if (!reason.empty()) {
         hidden[join_path(path, name)] = {reason, is_folder};
@@ -60,31 +59,6 @@ PassedOver drop_skipped(const std::string& root, const std::string& path, Folder
     });
   }
   return passed;
-}
-
-bool has_settings_of_user(const FolderListing& listing) {
-  const auto has = [](const std::vector<std::string>& names, std::string_view name) {
-    return std::ranges::binary_search(names, name);
-  };
-  return has(listing.folders, ".local") || has(listing.folders, ".config") ||
-         has(listing.files, ".profile") || has(listing.files, ".bashrc");
-}
-
-bool is_own_home(const std::string& folder) {
-  static const auto home = [] {
-    const char* named = std::getenv("HOME");
-    std::error_code ignored;
-    return std::filesystem::canonical(named != nullptr ? named : "", ignored).string();
-  }();
-  return folder == home;
-}
-
-std::uint32_t drop_hidden(FolderListing& listing) {
-  const auto is_hidden = [](const std::string& name) {
-    return name.starts_with('.') && !is_ignore_file(name);
-  };
-  return static_cast<std::uint32_t>(std::erase_if(listing.folders, is_hidden) +
-                                    std::erase_if(listing.files, is_hidden));
 }
 
 }  // namespace hearth::home

@@ -4,6 +4,7 @@
 #include "nodes/home/scan/drive_watcher.hpp"
 #include "nodes/home/scan/scan_report.hpp"
 #include "nodes/home/scan/scan_run.hpp"
+#include "nodes/home/scan/skip_rules.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -37,8 +38,10 @@ class FolderScanner {
         mailbox_(mailbox),
         watcher_(folder),
         drives_(folder),
+        apple_(hub.options.scratch, watcher_, [this] { return is_interrupted(); }),
         context_{ledger_,
                  watcher_,
+                 apple_,
                  hub.options.follow_symlinks,
                  [this] { return is_interrupted(); },
                  hub.options.lookup.get(),
@@ -223,7 +226,7 @@ class FolderScanner {
     if (now >= retry_at_ && take_use(uses_at_retry_)) {
       retry_at_ = now + unreadable_retry_period;
       for (const auto& [path, reason] : ledger_.problems) {
-        if (reason == "unreadable" || reason == "no_prober") {
+        if (reason == "unreadable" || reason == "no_prober" || reason == apple_database) {
           watcher_.mark_changed(path, now);
         }
       }
@@ -304,6 +307,7 @@ class FolderScanner {
   ScanLedger ledger_;
   FolderWatcher watcher_;
   DriveWatcher drives_;
+  AppleLibraries apple_;
   const WalkContext context_;
   ScanPhase phase_ = ScanPhase::idle;
   ScanProgress progress_;

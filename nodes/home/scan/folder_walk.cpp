@@ -49,7 +49,7 @@ class Walk {
   Findings run() {
     auto& walked = found_.walked;
     walked.leads_outside = context_.leads_outside && context_.leads_outside(root_);
-    walked.leads_outside ? unreadable({}) : visit(nullptr, {}, {});
+    walked.leads_outside ? unreadable({}) : visit(nullptr, {}, Exclusions::above(root_));
     confirm_moves(found_, is_present_);
     for (std::size_t i = 0; i < is_present_.size(); ++i) {
       if (!is_present_[i] && !order_.known[i].second.rejected) {
@@ -83,7 +83,7 @@ class Walk {
       return;
     }
     auto& folder = add_folder(parent, path, fd.get(), *listing, is_link);
-    const auto exclusions = exclusions_in(path, *listing, outer);
+    auto exclusions = exclusions_in(path, *listing, outer);
     if (!exclusions) {
       unreadable(path);  // Listing it might show what the owner wants hidden.
       return;
@@ -92,6 +92,15 @@ class Walk {
       hide(path, {reason, true});
       return;
     }
+    const auto apple = context_.apple.enter(order_, path, *listing, parent == nullptr || is_link);
+    if (!apple) {  // Unlike an unreadable folder, it must not keep the items that it had.
+      problem(path, apple_database);
+      context_.ledger.details[path] = apple.error().detail;
+      found_.walked.ignored.push_back(path);
+      has_content_ = true;
+      return;
+    }
+    exclusions->enter_library(apple.value());
     take_files(folder, fd.get(), *listing, *exclusions);
     fd.reset();
     for (const auto& name : listing->folders) {
@@ -214,7 +223,7 @@ class Walk {
       return {};
     }
     HiddenPlaces unused;
-    drop_skipped(root_, path, *listing, *own, unused);
+    drop_skipped(path, *listing, *own, unused);
     return std::move(*listing);
   }
 
@@ -231,12 +240,8 @@ class Walk {
 
   PassedOver drop_unwanted(const std::string& path, FolderListing& listing,
                            const Exclusions& exclusions) {
-    const bool is_home = has_settings_of_user(listing);
-    const auto dotted = is_home || is_own_home(join_path(root_, path)) ? drop_hidden(listing) : 0;
     HiddenPlaces hidden;
-    auto passed = drop_skipped(root_, path, listing, exclusions, hidden);
-    passed.system += dotted;
-    has_content_ = has_content_ || is_home;
+    const auto passed = drop_skipped(path, listing, exclusions, hidden);
     for (const auto& [dropped, place] : hidden) {
       hide(dropped, place);
     }
@@ -265,7 +270,7 @@ class Walk {
     const LyricsFiles lyrics(folder.path, listing, disk);
     const bool is_in_scope = order_.scope.contains(folder.path);
     const auto others = take_other_files(listing);
-    HiddenMedia hidden(rules, listing);
+    HiddenMedia hidden(root_, rules, listing);
     for (const auto& name : listing.files) {
       has_content_ = true;
       const auto* type = media_type_of(name);
@@ -473,6 +478,7 @@ DiskState disk_state_of(int fd, const FoundFolder& folder) {
 Findings walk(const StartScan& order, const WalkContext& context) {
   context.ledger.forget(order);
   context.watcher.begin_walk(order.scope);
+  context.apple.begin_walk(order.scope);
   auto findings = Walk(order, context).run();
   context.watcher.end_walk(order.scope);
   return findings;

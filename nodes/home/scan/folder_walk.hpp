@@ -1,6 +1,7 @@
 #pragma once
 // Lists the media files under one folder, without opening any.
 
+#include "nodes/home/scan/apple_photos.hpp"
 #include "nodes/home/scan/descriptions.hpp"
 #include "nodes/home/scan/folder_watcher.hpp"
 #include "nodes/home/scan/media_file.hpp"
@@ -52,13 +53,17 @@ struct FoundFile {
   std::unique_ptr<MovedFile> moved = {};
   bool is_hidden_if_music = false;  ///< By an exclusion file, as is the next.
   bool is_hidden_if_photo = false;
+  bool is_in_takeout_bin =
+      false;  ///< Only its JSON file can show that it is not deleted or locked.
 
   [[nodiscard]] bool needs_proof() const {
     return known != nullptr && (known->has_proof || known->wants_proof);
   }
   /// They change a stamp, so that the file is judged anew. The lowest bit stays as it is.
+  /// Older versions have stored 4 for a narrower rule for photos.
   [[nodiscard]] std::uint32_t exclusion_bits() const {
-    return (is_hidden_if_music ? 2U : 0U) | (is_hidden_if_photo ? 4U : 0U);
+    return (is_hidden_if_music ? 2U : 0U) | (is_hidden_if_photo ? 8U : 0U) |
+           (is_in_takeout_bin ? 16U : 0U);
   }
   /// For `DiskState::sidecars`.
   [[nodiscard]] std::uint32_t sidecars_stamp() const {
@@ -83,6 +88,7 @@ struct Findings {
 struct WalkContext {
   ScanLedger& ledger;
   FolderWatcher& watcher;
+  AppleLibraries& apple;
   bool follow_symlinks = false;
   std::function<bool()> stopped;  ///< Asked for every name.
   FilmLookup* lookup = nullptr;

@@ -61,6 +61,15 @@ void FolderWatcher::watch(const std::string& path) {
   }
 }
 
+void FolderWatcher::watch_database(const std::string& folder, const std::string& path) {
+  const int added = ::inotify_add_watch(inotify_.get(), folder.c_str(), watched_events);
+  if (added >= 0) {
+    watches_[added] = {path, walks_, true};
+  } else if (errno == ENOSPC) {
+    is_complete_ = false;
+  }
+}
+
 void FolderWatcher::end_walk(const ScanScope& scope) {
   std::erase_if(watches_, [&](const auto& entry) {
     const bool is_stale = entry.second.walk != walks_ && scope.contains(entry.second.path);
@@ -99,6 +108,10 @@ void FolderWatcher::on_event(int watch, std::uint32_t mask, std::string_view nam
   const auto& folder = found->second.path;
   if ((mask & IN_IGNORED) != 0) {
     watches_.erase(found);
+  } else if (!name.empty() && found->second.is_of_database) {
+    if (!name.ends_with("-shm")) {  // SQLite's readers write to it too.
+      changed_by_database_.insert(folder);
+    }
   } else if (!name.empty()) {
     on_entry(join_path(folder, name), mask, now);
   } else if ((mask & (IN_DELETE_SELF | IN_MOVE_SELF | IN_UNMOUNT)) != 0) {
@@ -171,6 +184,11 @@ std::optional<ScanScope> FolderWatcher::take_settled(Instant now) {
     }
     return has_paused;
   });
+  if (now >= databases_due_at_) {
+    for (const auto& path : std::exchange(changed_by_database_, {})) {
+      mark_changed(path, now);
+    }
+  }
   if (now < settles_at().value_or(Instant::max())) {
     return std::nullopt;
   }

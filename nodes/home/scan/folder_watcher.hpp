@@ -21,6 +21,11 @@ class FolderWatcher {
 
   void begin_walk(const ScanScope& scope);
   void watch(const std::string& path);
+  /// Any change in the absolute `folder` concerns all of `path`, because a database there tells
+  /// what `path` shows. It replaces a `watch` of that folder.
+  void watch_database(const std::string& folder, const std::string& path);
+  /// Changes of databases are not reported before `until`.
+  void defer_databases(Instant until) { databases_due_at_ = until; }
   void end_walk(const ScanScope& scope);
   /// False if the kernel's limits left some folder unwatched.
   [[nodiscard]] bool is_complete() const { return is_complete_; }
@@ -53,6 +58,7 @@ class FolderWatcher {
   struct Watch {
     std::string path;
     std::uint64_t walk = 0;  ///< The last one that saw the folder.
+    bool is_of_database = false;
   };
 
   void on_event(int watch, std::uint32_t mask, std::string_view name, Instant now);
@@ -63,6 +69,8 @@ class FolderWatcher {
   UniqueFd inotify_;
   std::map<int, Watch> watches_;
   std::map<std::string, Instant> writing_;  ///< The last write to each file that is still open.
+  PathSet changed_by_database_;
+  Instant databases_due_at_{};
   PathSet written_;
   PathSet renamed_;
   bool is_renaming_ = false;  ///< The last event took an unwritten file from its path.

@@ -1,7 +1,10 @@
 #include "nodes/home/scan/scan_ledger.hpp"
 
 #include "actors/library/names/text_folding.hpp"
+#include "messages/base/legacy_text.hpp"
 #include "messages/base/limits.hpp"
+#include "messages/home/item_details.hpp"
+#include "nodes/home/scan/probe_answer.hpp"
 #include "nodes/home/scan/skip_rules.hpp"
 
 #include <algorithm>
@@ -26,6 +29,7 @@ void ScanLedger::forget(const StartScan& order) {
   std::erase_if(passed_over, is_reached);
   std::erase_if(hidden, is_reached);
   std::erase_if(problems, is_reached);
+  std::erase_if(details, is_reached);
   std::erase_if(link_targets, is_reached);
   if (order.is_requested) {
     fatal.clear();
@@ -41,6 +45,10 @@ void ScanLedger::report(const std::string& folder, ScanFinished& finished) const
     if (finished.problems.size() < scan_problems_max) {
       const auto whole = join_path(folder, path).substr(0, limits::path_bytes_max);
       finished.problems.push_back({Bytes(whole.begin(), whole.end()), std::string(reason)});
+      if (const auto detail = details.find(path); detail != details.end()) {
+        finished.problems.back().detail =
+            clean_text(display_name(detail->second), playlist_comment_bytes_max);
+      }
     }
   }
   finished.problems_left_out = problems.size() - finished.problems.size();

@@ -31,6 +31,7 @@ struct ScanLedger {
   std::map<std::string, PassedOver> passed_over;
   HiddenPlaces hidden;
   std::map<std::string, std::string_view> problems;  ///< The reasons are string literals.
+  std::map<std::string, std::string> details;        ///< The cause and remedy of some problems.
   std::map<std::string, std::string> link_targets;   ///< Of the symlinks that are followed.
   /// The ctime of each file that crashed or hung a prober. Only a requested scan tries it again.
   std::map<std::string, std::int64_t> fatal;

@@ -306,7 +306,7 @@ void ScanRun::finish_probe(ProbeLane::Task task, ProbeAnswer answer) {
   }
   probed.cue = std::move(answer.cue);
   apply_descriptions(task.file.descriptions.get(), answer.title, probed);
-  if (is_excluded(task.file, probed.item)) {
+  if (is_excluded(task.file, probed)) {
     hide(task.file, std::move(probed.file));
     return;
   }

@@ -31,6 +31,8 @@ struct ScannerOptions {
   /// Whether a media folder has become a link to a place that may not be served. It then counts as
   /// missing. Each run asks first, on the folder's thread.
   std::function<bool(const std::string& folder)> leads_outside = {};
+  /// The folder on whose disk the databases of Apple Photos are copied, without a name.
+  std::string scratch = "/var/tmp";
 };
 
 /// Each media folder gets a thread with its first `StartScan`, and is watched from then on. One

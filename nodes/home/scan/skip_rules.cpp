@@ -1,5 +1,7 @@
 #include "nodes/home/scan/skip_rules.hpp"
 
+#include "actors/library/names/name_pattern.hpp"
+#include "actors/library/names/text_folding.hpp"
 #include "messages/base/legacy_text.hpp"
 #include "messages/base/text.hpp"
 #include "nodes/home/scan/decode/ascii.hpp"
@@ -82,19 +84,29 @@ const ExclusionFile* exclusion_file_named(std::string_view name) {
   return found == exclusion_files.end() ? nullptr : found;
 }
 
-bool is_apple_derivative(std::string_view folder, std::string_view name) {
-  const auto dot = folder.rfind('.');
-  return dot != std::string_view::npos && folder.ends_with("library") &&
-         is_one_of(folder.substr(dot + 1),
-                   "photoslibrary photolibrary migratedphotolibrary aplibrary") &&
-         !is_one_of(ascii_lower(name), "originals masters");
+bool is_hidden_name(std::string_view name) {
+  static const NamePattern shown(R"(^\.(?:\.\.+[^.]|\d{1,3}[:_-]? |(?:folder|cover)\.\w+$))");
+  return name.starts_with('.') && !shown.find(display_name(name));
 }
 
-bool is_takeout_bin(std::string_view name) {
-  constexpr auto names = std::to_array<std::string_view>(
-      {"trash", "bin", "locked folder", "papierkorb", "gesperrter ordner", "corbeille",
-       "dossier verrouillé", "papelera", "carpeta bloqueada"});
-  return std::ranges::count(names, comparable_name(name)) != 0;
+bool is_takeout_bin(std::string_view name, bool in_takeout) {
+  static const auto locked = split_at_any(
+      fold_letters("locked folder,gesperrter ordner,dossier verrouillé,carpeta bloqueada,"
+                   "cartella bloccata,vergrendelde map,pasta trancada,pasta bloqueada,"
+                   "folder zablokowany,zablokowany folder,låst mapp,låst mappe,lukittu kansio,"
+                   "uzamčená složka,zárolt mappa,kilitli klasör,"
+                   "заблокированная папка,ロックされたフォルダ,"
+                   "잠긴 폴더,已锁定的文件夹,已上鎖的資料夾"),
+      ",");
+  static const auto common = split_at_any(
+      fold_letters("trash,bin,papierkorb,corbeille,papelera,paperera,cestino,prullenbak,lixeira,"
+                   "lixo,kosz,papperskorg,papperskorgen,papirkurv,roskakori,koš,kuka,çöp kutusu,"
+                   "корзина,кошик,ゴミ箱,휴지통,回收站,垃圾桶,"
+                   "carpeta privada,cartella protetta,личная папка"),
+      ",");
+  const auto folded = fold_letters(name);
+  return std::ranges::count(locked, folded) != 0 ||
+         (in_takeout && std::ranges::count(common, folded) != 0);
 }
 
 bool is_housekeeping(std::string_view name) {
@@ -161,9 +173,18 @@ void IgnoreRules::drop_catch_alls() {
   }
 }
 
+void IgnoreRules::move_above(std::string_view path) {
+  way_down_ = split_at_any(comparable_name(path), "/");
+  auto any_file = way_down_;
+  any_file.emplace_back("\x01.\x01");  // Only wildcards match this name.
+  std::erase_if(patterns_,
+                [&](const Pattern& pattern) { return matches_parts(pattern.parts, any_file); });
+}
+
 bool IgnoreRules::ignores(std::string_view path, bool is_folder) const {
   auto names = split_at_any(path.substr(folder_.size()), "/");
   std::ranges::transform(names, names.begin(), comparable_name);
+  names.insert(names.begin(), way_down_.begin(), way_down_.end());
   for (auto pattern = patterns_.rbegin(); pattern != patterns_.rend(); ++pattern) {
     const bool applies = is_folder ? !pattern->is_for_files : !pattern->is_for_folders;
     if (applies && matches_parts(pattern->parts, names)) {

@@ -13,7 +13,7 @@ namespace hearth::home {
 
 enum class Hides : std::uint8_t {
   everything,
-  music,   ///< Songs, but no audiobooks.
+  music,   ///< Songs and playlists, but no audiobooks.
   photos,  ///< Photos and the family's clips, but no films, covers or posters.
 };
 
@@ -36,6 +36,9 @@ inline constexpr std::string_view hidden_by_android = "android";
 inline constexpr std::string_view hidden_by_navidrome = "navidrome";
 inline constexpr std::string_view hidden_by_apple = "apple_photos";
 inline constexpr std::string_view hidden_by_google = "google_photos";
+inline constexpr std::string_view hidden_by_system = "system";
+/// The problem of a library of Apple Photos whose database cannot be read.
+inline constexpr std::string_view apple_database = "apple_database";
 
 /// Sources: Jellyfin's "Excluding Files and Directories", `Filter.py` of Plex's scanners,
 /// Navidrome's `IgnoreChecker`, and `FileUtils.isDirectoryHidden` of Android's MediaProvider.
@@ -54,12 +57,13 @@ inline constexpr auto exclusion_files = std::to_array<ExclusionFile>({
   return exclusion_file_named(name) != nullptr;
 }
 
-/// Whether the folder `name` in `folder` is a part of a library of Apple Photos, iPhoto or Aperture
-/// that holds no originals.
-[[nodiscard]] bool is_apple_derivative(std::string_view folder, std::string_view name);
+/// Whether a leading dot hides `name`. It does not hide the cover ".folder.jpg", or a title that
+/// begins with an ellipsis or a number, such as "...Live" and ".38 Special".
+[[nodiscard]] bool is_hidden_name(std::string_view name);
 
-/// Whether Google Takeout gives this name to the bin or to the locked folder.
-[[nodiscard]] bool is_takeout_bin(std::string_view name);
+/// Whether Google Takeout gives this name to the bin or to the locked folder, in some language.
+/// Unless the folder is known to be `in_takeout`, names that people use too do not count.
+[[nodiscard]] bool is_takeout_bin(std::string_view name, bool in_takeout);
 
 /// Whether a file or folder is a bin, snapshot, thumbnail store or temporary file that an
 /// operating system, a NAS or a sync tool keeps for itself.
@@ -85,6 +89,9 @@ class IgnoreRules {
   [[nodiscard]] bool has_patterns() const { return !patterns_.empty(); }
   /// Forgets patterns such as "*" that match everything, unless another pattern makes exceptions.
   void drop_catch_alls();
+  /// Makes them the rules of a folder above the media folder, which is `path` from there. Forgets
+  /// the patterns that match all of the media folder.
+  void move_above(std::string_view path);
   /// `path` is in the media folder, below the folder of these rules.
   [[nodiscard]] bool ignores(std::string_view path, bool is_folder) const;
 
@@ -99,6 +106,7 @@ class IgnoreRules {
   void add(std::string line, PatternSyntax syntax);
 
   std::string folder_;
+  std::vector<std::string> way_down_;  ///< From their folder to a media folder below it.
   std::shared_ptr<const IgnoreRules> outer_;
   std::vector<Pattern> patterns_;
   bool is_blank_ = true;

@@ -21,7 +21,8 @@ const excludedBy = (file: string, program: string) =>
 const reasons: Record<string, string> = {
   album_list: t("Playlist files that only list their own album"),
   android: t("Hidden from Android's galleries, as by a .nomedia file"),
-  apple_photos: t("Previews and other files that Apple Photos keeps for itself"),
+  apple_database: t("A library of Apple Photos whose database cannot be read"),
+  apple_photos: t("Hidden or deleted in Apple Photos, or one of its previews"),
   broken: t("Cannot be parsed, so it may be damaged"),
   disk_full: t("Its scan waits for room on the home’s disk"),
   emby: excludedBy(".embyignore", "Emby"),
@@ -39,7 +40,7 @@ const reasons: Record<string, string> = {
   symlink: t(
     "A symbolic link, which the owner can allow under “Linked folders” on the home's computer",
   ),
-  system: t("A bin, or a folder of snapshots, thumbnails or settings"),
+  system: t("A bin, a folder of snapshots or thumbnails, or a name that begins with a dot"),
   unmounted: t("The drive is not mounted"),
   no_prober: t("The program hearth-prober is missing, so install Hearth again"),
   unreadable: t("Cannot be opened, so check its permissions"),
@@ -54,11 +55,14 @@ function explained(reason: string, path = ""): string {
   return reason === "broken" && path.endsWith(".nsp") ? brokenRules : (reasons[reason] ?? reason);
 }
 
+const hasWrongRules = ({ reason, detail }: Scan["problems"][number]) =>
+  Boolean(detail) && reason !== "apple_database";
+
 function Skipped({ scan }: { scan: Scan }) {
   const { missing = [], problemsLeftOut } = scan;
   // A missing folder is marked among the media folders. The home also reports it as skipped.
   const problems = scan.problems.filter(
-    ({ path, detail }) => !detail && !missing.some((one) => one.path === path),
+    (each) => !hasWrongRules(each) && !missing.some((one) => one.path === each.path),
   );
   const unopened = missing.filter(({ reason }) => reason === "unreadable").length;
   const skipped = (scan.skipped ?? [])
@@ -77,8 +81,12 @@ function Skipped({ scan }: { scan: Scan }) {
               about={explained(one.reason)}
             />
           ))}
-          {problems.map(({ path, reason }) => (
-            <Entry key={path} title={path} about={explained(reason, path)} />
+          {problems.map(({ path, reason, detail }) => (
+            <Entry
+              key={path}
+              title={path}
+              about={detail ? homeWords(detail) : explained(reason, path)}
+            />
           ))}
         </ul>
       )}
@@ -96,9 +104,11 @@ function Skipped({ scan }: { scan: Scan }) {
 }
 
 function WrongRules({ scan }: { scan: Scan }) {
-  const entries = scan.problems.flatMap(({ path, detail }) =>
-    detail ? [<Entry key={path + detail} title={path} about={homeWords(detail)} />] : [],
-  );
+  const entries = scan.problems
+    .filter(hasWrongRules)
+    .map(({ path, detail = "" }) => (
+      <Entry key={path + detail} title={path} about={homeWords(detail)} />
+    ));
   if (entries.length === 0) return null;
   return (
     <Panel title={t("Smart playlists with a problem")}>

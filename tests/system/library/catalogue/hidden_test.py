@@ -5,6 +5,7 @@ import json
 import os
 import pathlib
 import select
+import sqlite3
 import unittest
 
 from cluster import wait_for
@@ -14,6 +15,19 @@ from library.personal.works_test import WorksSite, name_of
 
 TAKEOUT, APPLE = "Takeout/Google Photos", "Mac/Photos Library.photoslibrary"
 SONG = {"title": "Anchor", "artist": "Ann", "album": "Shore"}
+
+
+def apple_database(library: pathlib.Path, table: str = "ZASSET") -> sqlite3.Connection:
+    """The tables that Hearth reads. While it is open, its changes are only in the -wal file."""
+    (library / "database").mkdir(parents=True, exist_ok=True)
+    name = "photos.db" if table == "RKVersion" else "Photos.sqlite"
+    database = sqlite3.connect(library / "database" / name, isolation_level=None)
+    database.executescript("PRAGMA journal_mode = WAL; PRAGMA synchronous = OFF;" + (
+        "CREATE TABLE RKMaster (uuid, imagePath);"
+        "CREATE TABLE RKVersion (masterUuid, isHidden, isInTrash)" if table == "RKVersion" else
+        f"CREATE TABLE {table} (ZUUID, ZDIRECTORY, ZFILENAME, ZHIDDEN, ZTRASHEDSTATE,"
+        " ZVISIBILITYSTATE DEFAULT 2)"))
+    return database
 
 
 def takeout(**fields: object) -> str:
@@ -27,10 +41,21 @@ PROGRAMS: dict[str, tuple[dict[str, str], list[str], list[str]]] = {
          f"{TAKEOUT}/Photos from 2020/IMG_3.jpg.supplemental-metadata.json":
              takeout(inLockedFolder=True),
          f"{TAKEOUT}/Photos from 2020/IMG_4.jpg.json": takeout(trashed=False, archived=True),
+         f"{TAKEOUT}/Photos from 2020/IMG_20.HEIC.json": takeout(trashed=True),
+         f"{TAKEOUT}/Locked Folder/IMG_21.jpg.json": '{"title": "IMG_21.jpg", "photoTa',
          "Takeout 2/Google Photos/Trash/IMG_5.jpg.json": takeout(description="trashed")},
         [f"{TAKEOUT}/Trash/IMG_2.jpg", f"{TAKEOUT}/Trash/IMG_2-edited.jpg",
-         f"{TAKEOUT}/Trash/IMG_2.mp4", f"{TAKEOUT}/Photos from 2020/IMG_3.jpg"],
-        [f"{TAKEOUT}/Photos from 2020/IMG_4.jpg", "Takeout 2/Google Photos/Trash/IMG_5.jpg"]),
+         f"{TAKEOUT}/Trash/IMG_2.mp4", f"{TAKEOUT}/Photos from 2020/IMG_3.jpg",
+         *(f"{TAKEOUT}/Photos from 2020/IMG_{edit}.jpg"
+           for edit in ("3-編集済み", "3-modifie\u0301", "3-muokattu", "3-EFFECTS-edi",
+                        "20-edited")),
+         f"{TAKEOUT}/Locked Folder/IMG_21.jpg", f"{TAKEOUT}/Bin/IMG_22.jpg",
+         "Locked Folder/IMG_23.jpg", "Export/Dossier verrouille\u0301/party.mp4",
+         "Export/Google Foto's/Prullenbak/IMG_24.jpg",
+         "Export/Google フォト/ゴミ箱/IMG_25.jpg"],
+        [f"{TAKEOUT}/Photos from 2020/IMG_4.jpg", "Takeout 2/Google Photos/Trash/IMG_5.jpg",
+         f"{TAKEOUT}/Photos from 2020/IMG_4-muokattu.jpg", f"{TAKEOUT}/Photos from 2020/IMG_30.jpg",
+         "Export/Trash/IMG_26.jpg", "Export/Bin/Shore/1.flac"]),
     "jellyfin": (
         {"Films/Private/.ignore": "", "Films/Old/.ignore": "# not for the children\n",
          "Shows/.ignore": "*.avi\nspecials/\n", "Code/.ignore/notes.txt": "A folder of that name."},
@@ -52,10 +77,12 @@ PROGRAMS: dict[str, tuple[dict[str, str], list[str], list[str]]] = {
         {"Phone/WhatsApp/Sent/.nomedia": "/storage/emulated/0", "Phone/Media/.nomedia": "",
          "Phone/Android/data/notes.txt": "An app's own."},
         ["Phone/WhatsApp/Sent/IMG-20200101-WA0001.jpg", "Phone/WhatsApp/Sent/Sea front.jpg",
-         "Phone/WhatsApp/Sent/2020/VID-20200101-WA0002.mp4", "Phone/Pictures/.vault/IMG_7.jpg"],
+         "Phone/WhatsApp/Sent/2020/VID-20200101-WA0002.mp4", "Phone/Pictures/...vault/IMG_7.jpg",
+         "Phone/WhatsApp/Sent/party.mp4", "Phone/Media/at the lake.mkv"],
         ["Phone/DCIM/Camera/IMG_8.jpg", "Phone/Media/Audiobooks/Saga/2.flac",
          "Phone/Media/Shore/2.flac", "Phone/Media/Shore/cover.jpg", "Phone/Media/Up (2009).mkv",
          "Phone/Media/Up (2009)-fanart.jpg", "Phone/Media/Reeds/poster.jpg",
+         "Phone/Media/Movies/Heat.mp4", "Phone/Media/Dune (1984)/movie.mkv",
          "Phone/Media/Reeds/Season 1/Reeds S01E01.mkv", ".38 Special/IMG_9.jpg"]),
     "apple_photos": (
         {},
@@ -64,13 +91,17 @@ PROGRAMS: dict[str, tuple[dict[str, str], list[str], list[str]]] = {
          f"{APPLE}/scopes/syndication/originals/B/ID.jpeg",
          "Mac/iPhoto Library.photolibrary/Thumbnails/2012/IMG_10.jpg"],
         [f"{APPLE}/originals/A/ID.jpeg", "Mac/iPhoto Library.photolibrary/Masters/2012/IMG_10.jpg",
+         "Prism/originals/IMG_27.jpg", "Prism/database/IMG_28.jpg",
          "Mac/resources/derivatives/IMG_11.jpg"]),
     "system": (
         {"Phone/WhatsApp/Media/.Statuses/.nomedia": ""},
         ["Phone/WhatsApp/Media/.Statuses/status.jpg", "Phone/DCIM/.globalTrash/IMG_12.jpg",
          "NAS/#recycle/IMG_13.jpg", "NAS/@eaDir/IMG_14.jpg/SYNOPHOTO_THUMB_XL.jpg",
-         "NAS/@Recycle/IMG_15.jpg"],
-        ["NAS/Recycle/IMG_16.jpg"]),
+         "NAS/@Recycle/IMG_15.jpg", "Pictures/.private/IMG_17.jpg", "Pictures/.2019 trip/a/b.mp4",
+         "Pictures/.IMG_18.jpg", "Pictures/.../IMG_19.jpg", "Films/.private/Ash (2011).mkv",
+         "Albums/.drafts/1.flac"],
+        ["NAS/Recycle/IMG_16.jpg", "Albums/.38 Special/...Live/1.flac",
+         "Albums/.38 Special/...Live/.folder.jpg", "Films/...And Justice for All (1979).mkv"]),
 }
 
 
@@ -111,13 +142,15 @@ class ProgramsTest(HiddenSite):
             for path, text in own.items():
                 put(self.music / path, text)
             self.create(*hidden, *staying)
+        apple_database(self.music / APPLE).close()
         self.pc.rescan()
         expected = {path for _, _, staying in PROGRAMS.values() for path in staying}
         self.assertEqual(self.listed(), expected)
         reasons = self.reasons()
         self.assertEqual(set(reasons) - {"not_media"}, set(PROGRAMS))
-        self.assertIn({"path": str(self.music / "Films/Private"), "reason": "jellyfin"},
-                      self.pc.call("GET", "scan")["problems"])
+        for path, reason in (("Films/Private", "jellyfin"), ("Pictures/.private", "system")):
+            self.assertIn({"path": str(self.music / path), "reason": reason},
+                          self.pc.call("GET", "scan")["problems"])
         self.assertIn("artUrl", self.item("Phone/Media/Shore/2.flac"))
         self.assertIn("backdropUrl", self.item("Phone/Media/Up (2009).mkv"))
         (reeds,) = (one for one in self.pc.view("series") if "Reeds" in str(one))
@@ -170,6 +203,40 @@ class ProgramsTest(HiddenSite):
         (chosen / ".embyignore").symlink_to(self.work / "nowhere")
         self.pc.up("--standalone", "--media", chosen).scanned()
         self.assertEqual(self.files(chosen), {self.music / path for path in paths})
+
+    def test_the_nearest_ignore_file_above_a_media_folder_hides_all_but_everything(self) -> None:
+        staying = ["A/B/C/Fox (2015).mkv", "A/B/C/Old/Private/Mill (2020).mkv"]
+        self.create(*staying, "A/B/C/Sand (2012).avi", "A/B/C/Private/Salt (2010).mkv",
+                    "A/B/C/Old/Drafts/Cut (2020).mkv")
+        put(self.music / ".ignore", "Fox*\n")
+        put(self.music / "A/.ignore", "*\n!*.nfo\nB/\nB/C/**\n*.avi\n/B/C/Private\ndrafts/\n")
+        chosen = self.music / "A/B/C"
+        self.pc.up("--standalone", "--media", chosen).scanned()
+        self.assertEqual(self.files(chosen), {self.music / path for path in staying})
+
+    def test_navidromes_file_hides_playlists(self) -> None:
+        self.create("Shore/1.flac", "Shore/Other/2.flac")
+        for name in ("Mix.m3u", "Secret.m3u", "Old/Gone.m3u"):
+            put(self.music / "Lists" / name, f"{self.music}/Shore/1.flac\n")
+        put(self.music / "Lists/.ndignore", "Secret*\nOld/\n")
+        self.pc.rescan()
+        self.assertEqual([each["title"] for each in self.pc.view("playlists")], ["Mix"])
+
+    def test_an_edit_and_its_original_are_one_shot_in_each_language(self) -> None:
+        edits = ["-編集済み", "-editat", "-SMILE", "-MIX", "-modifié", "-modifie\u0301",
+                 " (Edited)"]
+        before = len(self.pc.view("photos"))
+        for number, edit in enumerate(edits):
+            self.create(f"Trip/IMG_{number}.jpg", f"Trip/IMG_{number}{edit}.jpg")
+        self.pc.rescan()
+        self.assertEqual(len(self.pc.view("photos")) - before, len(edits))
+
+    def test_a_photo_of_another_suffix_does_not_take_the_date_of_its_namesake(self) -> None:
+        self.create("Trip/Sea.jpg", "Trip/Sea-gull.jpg")
+        put(self.music / "Trip/Sea.jpg.json", takeout())
+        self.pc.rescan()
+        self.assertEqual(["takenAt" in self.item(f"Trip/{name}.jpg")
+                          for name in ("Sea", "Sea-gull")], [True, False])
 
 
 class PhotoTextsTest(HiddenSite):

@@ -5,12 +5,13 @@ import unittest
 from ffmpeg_tools import make
 from home.backup_site import HomeTest
 
-SHOWN = ("Pictures/Bay.jpg", "Pictures/.best/Reef.jpg", "Pictures/Trash/Litter.jpg")
+SHOWN = ("Pictures/Bay.jpg", "Pictures/Trash/Litter.jpg")
 HIDDEN = (
     ".local/share/Trash/files/Deleted.jpg",
     ".cache/mail/Attachment.jpg",
     ".var/app/chat/Sticker.jpg",
     ".face.jpg",
+    "Pictures/.best/Reef.jpg",
     "Disk/.Trash-1000/files/Binned.jpg",
     "Disk/.Trash/1000/files/Shared.jpg",
     "Data/Trash/files/Elsewhere.jpg",
@@ -39,12 +40,12 @@ class HomeFolderTest(HomeTest):
             self.assertCountEqual(names, [path.rsplit("/", 1)[-1] for path in SHOWN])
 
     def test_a_folder_that_is_chosen_by_name_is_read_and_has_its_marks_again(self):
-        self.write("Bay.jpg", ".secret/Ring.jpg")
+        self.write("Bay.jpg", "secret/Ring.jpg")
         self.pc.up("--standalone", "--media", self.ann).scanned()
         ring = self.photos()["Ring.jpg"]["id"]
         album = self.pc.call("POST", "playlists", {"name": "Rings", "items": [ring]}, 201)
         self.pc.call("PUT", f"items/{ring}/rating", {"rating": 4})
-        (self.ann / ".config").mkdir()
+        (self.ann / "secret").rename(self.ann / ".secret")
         self.pc.rescan()
         self.assertCountEqual(self.photos(), ["Bay.jpg"])
         self.pc.up("--standalone", "--media", self.ann, "--media", self.ann / ".secret").scanned()
