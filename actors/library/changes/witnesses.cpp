@@ -64,6 +64,72 @@ void set_witness(CatalogueEntry& description, const Witness& witness) {
   description.item.details.disc = witness.replacements;
 }
 
+/// Whether an album's representative file was under its id in the whole library too. Releases up to
+/// 0.9 showed that only by a year.
+bool holds_for_everybody(const StoredEntry& described) {
+  return described.year != 0 || described.probe_version != 0;
+}
+
+/// Returns the known songs of the album of `witness` that lie or lay in its folder.
+std::vector<Slot> songs_beside(const StoredEntry& witness, const CatalogueStore& known) {
+  auto songs = known.below(known.text(witness.directory));
+  std::erase_if(songs, [&](Slot slot) {
+    const auto& song = known.at(slot);
+    return song.kind != ItemKind::audio || song.folder != witness.folder ||
+           song.directory != witness.directory || song.album != witness.album;
+  });
+  return songs;
+}
+
+/// If the album that was described as `before` is another one than `album`, which has its id now,
+/// returns a song that only the former has. Otherwise returns zero.
+ItemId song_of_displaced(const StoredEntry& before, const CatalogueStore& known, Slot album,
+                         const LibraryItems& items) {
+  constexpr std::uint64_t silence_ms_max = 5000;
+  const auto& store = items.store();
+  const auto& now = items.groups().at(album);
+  const auto& witness = known.at(known.find(witness_of(before).file));
+  const auto has_file = [&](const auto& fits) {
+    return std::ranges::any_of(items.groups().files(album),
+                               [&](Slot file) { return fits(store.at(file)); });
+  };
+  auto songs = songs_beside(witness, known);
+  const auto is_of_former = [&](const StoredEntry& file) {
+    return album_folder(store, file) == album_folder(known, witness) ||
+           std::ranges::count(songs, known.find(file.id)) != 0;
+  };
+  if (now.title.empty() || has_file(is_of_former)) {
+    return {};
+  }
+  // A different year suggests another album, except in a compilation or between discs of a set. So
+  // does a track number that both have.
+  const bool has_other_year =
+      before.year != 0 && now.year != 0 && before.year != now.year && !now.is_compilation;
+  const auto count = songs.size();
+  const bool is_rival = std::ranges::any_of(songs, [&](Slot slot) {
+    const auto& song = known.at(slot);
+    return has_file([&](const StoredEntry& file) {
+      return disc_of(store, file) == disc_of(known, song) &&
+             (has_other_year ||
+              (song.track != 0 && song.track == file.track &&
+               caseless(known.text(song.album)) == caseless(store.text(file.album))));
+    });
+  });
+  // An album that has most of the deleted songs is a copy or a reissue.
+  std::erase_if(songs, [&](Slot slot) {
+    const auto& song = known.at(slot);
+    return store.find(song.id) == no_slot && has_file([&](const StoredEntry& file) {
+             const auto [shorter, longer] = std::minmax(song.duration_ms, file.duration_ms);
+             return longer - shorter <= silence_ms_max &&
+                    caseless(file.title()) == caseless(song.title());
+           });
+  });
+  if (!is_rival || 2 * songs.size() < count) {
+    return {};
+  }
+  return store.find(witness.id) != no_slot ? witness.id : known.at(songs.front()).id;
+}
+
 }  // namespace
 
 void choose_witness(Ref container, const LibraryItems& items, KnownItems& known) {
@@ -71,10 +137,6 @@ void choose_witness(Ref container, const LibraryItems& items, KnownItems& known)
   auto entry = container.is_entry() ? store.entry(container.slot()) : CatalogueEntry();
   entry.item = items.item(container);
   set_witness(entry, {});
-  if (!items.view().scope().is_all()) {
-    // All accounts share this entry, but a guest may see an album of another year under its id.
-    entry.item.details.year = 0;
-  }
   const auto files = expand_containers(items, {entry.item.id});
   for (const auto& file : files ? files.value() : std::vector<ItemId>()) {
     const auto holders = holders_of(store.find(file), entry.item.collection, items);
@@ -85,6 +147,14 @@ void choose_witness(Ref container, const LibraryItems& items, KnownItems& known)
       }
       break;
     }
+  }
+  // All accounts share this entry, but a guest may see another album than the owner under its id.
+  const auto witness = store.find(entry.item.parent);
+  if (entry.item.collection == Collection::album && witness != no_slot &&
+      items.groups().id_in_whole(witness) == entry.item.id) {
+    entry.probe_version = 1;  // See `holds_for_everybody`.
+  } else if (!items.view().scope().is_all()) {
+    entry.item.details.year = 0;
   }
   known.put(std::move(entry));
 }
@@ -110,38 +180,28 @@ ItemId holder_of_witness(const StoredEntry& described, const LibraryItems& items
 }
 
 ItemId set_aside_displaced_album(const ItemId& id, const LibraryItems& items, KnownItems& known) {
-  const auto& store = items.store();
   const auto& described = known.store();
   const auto& before = described.at(described.find(id));
-  const auto witness = described.find(witness_of(before).file);
   const auto album = items.groups().find(id);
-  if (witness == no_slot || album == no_slot || items.groups().at(album).id != id ||
-      items.groups().at(album).year == before.year) {
+  if (described.find(witness_of(before).file) == no_slot || album == no_slot ||
+      items.groups().at(album).id != id) {
     return {};
   }
   const Ref ref(Ref::Table::groups, album);
-  // The album still has the song that it is tracked by, so only its year was corrected.
+  // The album still has the song that it is tracked by, so at most its year was corrected.
   if (holder_of_witness(before, items) == id) {
-    choose_witness(ref, items, known);
+    if (items.groups().at(album).year != before.year || !holds_for_everybody(before)) {
+      choose_witness(ref, items, known);
+    }
     return {};
   }
-  const auto& song = described.at(witness);
-  const auto is_of_former = [&](Slot file) {
-    const auto& other = store.at(file);
-    return album_folder(store, other) == album_folder(described, song) ||
-           (store.find(song.id) == no_slot && caseless(other.title()) == caseless(song.title()));
-  };
-  const auto is_on_its_disc = [&](Slot file) {
-    return disc_of(store, store.at(file)) == disc_of(described, song);
-  };
-  // A different year suggests another album, except in a compilation or between discs of a set.
-  const auto& now = items.groups().at(album);
-  const auto& files = items.groups().files(album);
-  if (before.year == 0 || now.year == 0 || now.is_compilation || now.title.empty() ||
-      std::ranges::any_of(files, is_of_former) || std::ranges::none_of(files, is_on_its_disc)) {
+  const auto song =
+      holds_for_everybody(before) ? song_of_displaced(before, described, album, items) : ItemId{};
+  if (song.is_zero()) {
     return {};
   }
   auto former = described.entry(described.find(id));
+  set_witness(former, {song, 0, witness_of(before).replacements});
   while (described.find(former.item.id) != no_slot) {
     former.item.id = overwritten_id(former.item);
   }

@@ -81,6 +81,11 @@ class LibraryGroups {
   /// The album of a track, the month of a photo or clip, the season of an episode, or `no_slot`.
   [[nodiscard]] Slot group_of(Slot file) const { return files_.set_of(file); }
   [[nodiscard]] const std::vector<Slot>& files(Slot group) const { return files_.members(group); }
+  /// The id that the album of `track` has in the entire library, or zero if that is not known yet.
+  [[nodiscard]] ItemId id_in_whole(Slot track) const {
+    const auto& all = whole_ == nullptr ? *this : *whole_;
+    return all.group_of(track) == no_slot ? ItemId{} : all.at(all.group_of(track)).id;
+  }
   /// The artist of a track's album. It is never empty, and is valid without `summarise`.
   [[nodiscard]] std::string_view album_artist(const CatalogueStore& store, Slot track) const {
     return AlbumLinks(store, credits_).album_artist(track);

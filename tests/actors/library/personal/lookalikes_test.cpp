@@ -5,6 +5,7 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <array>
 #include <cstdint>
 #include <map>
 #include <random>
@@ -73,6 +74,38 @@ TEST_F(NamesakeAlbums, MarksStayWithTheirSongsWhicheverAlbumsComeAndGo) {
       expected[each] = given[each];
     }
     ASSERT_EQ(stars(), expected) << "step " << step << ", year " << year;
+  }
+}
+
+TEST_F(NamesakeAlbums, MarksStayWithTheirSongsIfTheAlbumsHaveOneYearOrNone) {
+  constexpr std::array folders{1994U, 2001U, 2008U};
+  const auto shown_stars = [this](std::uint32_t folder) {
+    const auto albums = listed(view_id(View::albums));
+    const auto id = shown(path_of(folder, 1)).context.album;
+    return std::ranges::find(albums, id, &Item::id)->context.marks.rating;
+  };
+  std::mt19937 chance(21);
+  Stars given;
+  std::set<std::uint32_t> present;
+  for (unsigned step = 0; step < 200; ++step) {
+    const auto folder = folders.at(chance() % folders.size());
+    if (present.insert(folder).second) {
+      for (const auto track : {1U, 2U}) {
+        auto entry = song(folder, track);
+        entry.item.details.year = folder == 2008 ? 0 : 1999;
+        add(entry);
+      }
+    } else if (const auto action = chance() % 8; action < 3) {
+      rate(folder, given[folder] = static_cast<std::uint32_t>(1 + chance() % 5));
+    } else if (action < 7) {
+      remove_album(folder);
+      present.erase(folder);
+    } else {
+      restart();
+    }
+    for (const auto each : present) {
+      ASSERT_EQ(shown_stars(each), given[each]) << "step " << step << ", folder " << each;
+    }
   }
 }
 
