@@ -135,7 +135,7 @@ void LibraryMachine::step_scan(WallTime now, const LibraryEffects& effects,
     }
   };
   std::vector<ScanCommand> commands;
-  ScanStep step{catalogue_, write, commands, now};
+  ScanStep step{catalogue_, write, commands, now, &personal_.known()};
   work(step);
   for (auto& command : commands) {
     effects.order(std::move(command));

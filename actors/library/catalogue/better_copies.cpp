@@ -19,6 +19,25 @@ bool has_copies(const StoredEntry& entry) {
 
 }  // namespace
 
+std::int64_t first_scan_of(const std::string& folder, const CatalogueStore& store) {
+  auto first = not_scanned_yet;
+  for (Slot slot = 0; slot < store.slot_count(); ++slot) {
+    if (const auto& entry = store.at(slot);
+        store.is_used(slot) && entry.is_folder() && store.text(entry.folder) == folder) {
+      first = std::min(first, entry.added_at_ms);
+    }
+  }
+  return first == not_scanned_yet ? 0 : first;
+}
+
+WallTime time_added(const FileSeen& file, std::int64_t first_scan_ms, WallTime now) {
+  const auto changed_ms = file.disk.ctime_ns / 1'000'000;
+  const bool was_there =
+      first_scan_ms == not_scanned_yet || (changed_ms > 0 && changed_ms < first_scan_ms);
+  const WallTime modified{Millis(file.mtime_ns / 1'000'000)};
+  return was_there && !file.is_folder && modified > WallTime() ? std::min(modified, now) : now;
+}
+
 std::uint64_t recording_hash(const CatalogueStore& store, Slot slot) {
   if (!store.is_used(slot) || !has_copies(store.at(slot))) {
     return 0;

@@ -8,7 +8,6 @@
 #include "messages/base/limits.hpp"
 
 #include <algorithm>
-#include <limits>
 
 namespace hearth::home {
 
@@ -80,30 +79,6 @@ bool widen_to_replaced(const ScanWalked& walked, const CatalogueStore& store, Sc
     }
   }
   return is_wider;
-}
-
-constexpr auto not_scanned_yet = std::numeric_limits<std::int64_t>::max();
-
-/// When a media folder was first scanned (Unix ms): its folders' earliest added date, or zero.
-std::int64_t first_scan_of(const std::string& folder, const CatalogueStore& store) {
-  auto first = not_scanned_yet;
-  for (Slot slot = 0; slot < store.slot_count(); ++slot) {
-    if (const auto& entry = store.at(slot);
-        store.is_used(slot) && entry.is_folder() && store.text(entry.folder) == folder) {
-      first = std::min(first, entry.added_at_ms);
-    }
-  }
-  return first == not_scanned_yet ? 0 : first;
-}
-
-/// Returns the "date added" for a newly found file: usually `now`. A file that is known to predate
-/// its media folder's first scan is not new to its owner, so it gets its mtime instead.
-WallTime time_added(const FileSeen& file, std::int64_t first_scan_ms, WallTime now) {
-  const auto changed_ms = file.disk.ctime_ns / 1'000'000;
-  const bool was_there =
-      first_scan_ms == not_scanned_yet || (changed_ms > 0 && changed_ms < first_scan_ms);
-  const WallTime modified{Millis(file.mtime_ns / 1'000'000)};
-  return was_there && !file.is_folder && modified > WallTime() ? std::min(modified, now) : now;
 }
 
 }  // namespace
@@ -405,9 +380,21 @@ void LibraryScan::on(const ScanFinished& finished, ScanStep& step) {
   folder->problems = finished.problems;
   folder->problems_left_out = finished.problems_left_out;
   folder->skipped = finished.skipped;
+  const bool is_requested = folder->run->is_requested;
   end_run(*folder);
+  if (step.known != nullptr) {
+    proofs_.add(photos_to_recognise(*step.known, store), store);
+  }
+  auto due = proofs_.take_due();
   for (auto& [path, each] : folders_) {  // Any folder's missing files may have moved here.
     each.missing.publish(path, store, step.commands);
+    // A requested scan ends only when these photos are read, so that none seems lost meanwhile.
+    if (const auto photos = due.extract(path)) {
+      for (const auto& photo : photos.mapped().paths) {
+        each.pending.add(photo);
+      }
+      each.is_wanted = each.is_wanted || is_requested;
+    }
   }
 }
 

@@ -20,6 +20,7 @@ struct ScanStep {
   WriteEvent write;
   std::vector<ScanCommand>& commands;
   WallTime now;
+  const CatalogueStore* known = nullptr;  ///< The last metadata of items that personal data names.
 };
 
 /// LibraryScan decides when the scanner runs, and turns its findings into catalogue events, which

@@ -30,4 +30,9 @@ class WantedProofs {
   std::map<std::string, ScanScope> due_;
 };
 
+/// Returns the photos whose proof may show that they are one of the `known` photos, which personal
+/// data names, with other metadata and another name. Each lost photo costs only a few of them.
+[[nodiscard]] std::vector<Slot> photos_to_recognise(const CatalogueStore& known,
+                                                    const CatalogueStore& store);
+
 }  // namespace hearth::home

@@ -33,6 +33,7 @@ ItemId listed_id_of(const ItemId& id, const LibraryItems& items) {
 bool is_next_picture(const Recording& deleted, const Recording& found) {
   return found.kind == ItemKind::image && deleted.fingerprint != 0 &&
          deleted.fingerprint != found.fingerprint && deleted.disk_key != found.disk_key &&
+         (deleted.proof == 0 || deleted.proof != found.proof) &&
          (!deleted.taken_at_s || deleted.taken_at_s != found.taken_at_s);
 }
 

@@ -53,6 +53,12 @@ ItemTrace trace_of(const CatalogueStore& store, Slot slot) {
                   entry.is_folder() ? 0 : content);
 }
 
+std::uint32_t proof_of_picture(const CatalogueStore& store, Slot slot) {
+  const auto& entry = store.at(slot);
+  const bool is_of_bytes = entry.proof == (static_cast<std::uint32_t>(entry.fingerprint) | 1U);
+  return entry.kind == ItemKind::image && !is_of_bytes ? entry.proof : 0;
+}
+
 Likeness likeness_of(const ItemTrace& one, const ItemTrace& other) {
   if ((one.content == 0) != (other.content == 0)) {
     return {};

@@ -20,6 +20,10 @@ namespace hearth::home {
 /// Returns hashes that identify a moved entry. A file without a fingerprint uses size and mtime.
 [[nodiscard]] ItemTrace trace_of(const CatalogueStore& store, Slot slot);
 
+/// Returns the hash of a photo's picture data. It is zero if none has been computed, and for
+/// formats such as HEIC, whose `proof` only repeats a part of the fingerprint.
+[[nodiscard]] std::uint32_t proof_of_picture(const CatalogueStore& store, Slot slot);
+
 /// What two items have in common: disk key (inode), content, path and names. The strongest evidence
 /// is first, so the greater `Likeness` is the better match. A file and a folder share nothing.
 struct Likeness {

@@ -19,7 +19,7 @@ namespace hearth::home {
 namespace {
 
 /// Why two files count as one recording, weakest first: similar metadata, same path but for the
-/// extension, equal tags, equal audio hash, same MusicBrainz id, same inode, equal content.
+/// extension, equal tags, equal audio or picture, same MusicBrainz id, same inode, equal content.
 enum class Evidence : std::uint8_t { none, likeness, place, tags, sound, id, file, bytes };
 
 std::string letters_of(std::string_view text) {
@@ -67,6 +67,23 @@ bool have_same_sound(const Recording& lost, const Recording& found) {
   return lost.sound != 0 && lost.sound == found.sound && std::ranges::count(agreements, true) >= 2;
 }
 
+bool have_same_picture(const Recording& one, const Recording& other) {
+  return one.proof != 0 && one.proof == other.proof && one.pixels == other.pixels;
+}
+
+/// A file that the first scan finds has its mtime as the date added.
+std::int64_t arrival_of(const StoredEntry& file) {
+  return file.added_at_ms > file.mtime_ns / 1'000'000 ? file.added_at_ms : 0;
+}
+
+/// Whether a photo may only have gained metadata, where no hash of the picture can tell.
+bool may_have_gained_metadata(const Recording& before, const Recording& after) {
+  constexpr std::uint64_t growth_bytes_max = 65'536;  // The most that an XMP packet usually holds.
+  return (before.proof == 0 || after.proof == 0) && before.pixels != 0 &&
+         before.pixels == after.pixels && before.size <= after.size &&
+         after.size - before.size <= growth_bytes_max;
+}
+
 /// The weakest match: a moved photo with edited metadata, or a song reissued in the same folder.
 bool are_alike(const Recording& lost, const Recording& found) {
   constexpr std::uint64_t metadata_bytes_max = 8192;  // Size change by an edit; XMP adds ~3 KiB.
@@ -94,6 +111,12 @@ Evidence evidence_for(const Recording& lost, const Recording& found) {
   }
   if (is_inode_key(lost.disk_key) && lost.disk_key == found.disk_key && !is_replaced(lost, found)) {
     return Evidence::file;
+  }
+  // One of another date and name that was there all along is a photo of its own, and no edit.
+  if (have_same_picture(lost, found) &&
+      (lost.taken_at_s == found.taken_at_s || lost.stem == found.stem ||
+       found.arrived_at_ms > lost.arrived_at_ms)) {
+    return Evidence::sound;
   }
   // Two films or episodes are matched elsewhere, by `weigh` in film_work.hpp, not by tags or path.
   if (lost.has_card && found.has_card) {
@@ -157,7 +180,7 @@ std::array<std::uint64_t, 7> lookup_keys(const Recording& file) {
           is_dated_photo ? stable_hash(file.stem, static_cast<std::uint64_t>(*file.taken_at_s))
                          : file.sound,
           file.size == 0 ? 0 : stable_hash(file.title, file.size),
-          file.id.empty() ? 0 : stable_hash(file.id),
+          file.id.empty() ? file.proof : stable_hash(file.id),
           file.is_tagged()
               ? stable_hash(file.title, stable_hash(file.album, stable_hash(file.artist)))
               : 0,
@@ -170,7 +193,9 @@ Recording::Recording(const CatalogueStore& store, Slot slot)
       fingerprint(store.at(slot).fingerprint),
       disk_key(store.at(slot).disk.key),
       sound(store.at(slot).sound),
-      proof(store.at(slot).proof),
+      proof(proof_of_picture(store, slot)),
+      pixels(std::uint64_t{store.at(slot).width} * store.at(slot).height),
+      arrived_at_ms(arrival_of(store.at(slot))),
       size(store.at(slot).size),
       duration_ms(store.at(slot).duration_ms),
       disc(store.at(slot).disc),
@@ -194,9 +219,9 @@ bool is_replaced(const Recording& before, const Recording& after) {
   }
   // A photo with a new date counts as replaced only if its size changed too, by over 4 KiB.
   if (before.kind == ItemKind::image) {
-    const bool has_same_picture = before.proof != 0 && before.proof == after.proof;
-    return !has_same_picture && before.taken_at_s && after.taken_at_s &&
-           before.taken_at_s != after.taken_at_s && gap_between(before.size, after.size) > 4096;
+    return !have_same_picture(before, after) && !may_have_gained_metadata(before, after) &&
+           before.taken_at_s && after.taken_at_s && before.taken_at_s != after.taken_at_s &&
+           gap_between(before.size, after.size) > 4096;
   }
   if (have_same_bytes(before, after) || (before.sound != 0 && before.sound == after.sound)) {
     return false;

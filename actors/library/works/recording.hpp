@@ -28,7 +28,9 @@ struct Recording {
   std::uint64_t fingerprint;
   std::uint64_t disk_key;
   std::uint32_t sound;
-  std::uint32_t proof;
+  std::uint32_t proof;  ///< The hash of a photo's picture data, or zero if there is none.
+  std::uint64_t pixels;
+  std::int64_t arrived_at_ms;  ///< Zero if its media folder's first scan has found it.
   std::uint64_t size;
   std::uint64_t duration_ms;
   std::uint32_t disc;
