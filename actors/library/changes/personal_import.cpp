@@ -9,7 +9,9 @@
 #include "actors/library/entries/item_id.hpp"
 #include "actors/library/entries/tag_values.hpp"
 #include "actors/library/names/text_folding.hpp"
+#include "actors/library/works/film_work.hpp"
 #include "messages/base/names.hpp"
+#include "messages/base/text.hpp"
 #include "messages/home/personal_changed.hpp"
 
 #include <algorithm>
@@ -272,6 +274,37 @@ ItemId series_of_episode(const Item& series, const LibraryItems& items, ImportIn
              : series_of(items.store(), items.view().scope(), items.store().at(file)).id();
 }
 
+/// If the path of the placeholder `missing` names an episode, gives it its numbers and its series,
+/// so that a watched episode which was deleted still leads to the next one.
+void place_in_series(Slot missing, CatalogueStore& unknown, const LibraryItems& items,
+                     RecordingIndex& folders) {
+  constexpr std::size_t path_bytes_max = 512;  // No title in such a path is too long to be stored.
+  auto entry = unknown.entry(missing);
+  const bool is_readable = entry.path.size() <= path_bytes_max && is_utf8(entry.path);
+  const auto read = is_readable ? with_complete_keys(entry) : entry;
+  if (read.item.details.film.role != VideoRole::episode) {
+    return;
+  }
+  entry.item.details.film = read.item.details.film;
+  entry.series = read.series;
+  // An NFO file or a lookup may give the series another title than its folder does.
+  const auto& store = items.store();
+  auto budget = WorkBudget::unlimited();
+  static_cast<void>(folders.catch_up(store, budget));
+  const auto folder =
+      folders.only_folder(split_path(entry.series.path).second, store, items.view().scope());
+  const auto other =
+      folder == no_slot
+          ? no_slot
+          : episode_in(store, {store.text(store.at(folder).folder), store.path(folder)});
+  if (other != no_slot) {
+    const auto series = series_of(store, items.view().scope(), store.at(other));
+    entry.series.title = series.title;
+    entry.series.year = series.year;
+  }
+  unknown.put(entry);
+}
+
 ImportedItems match_items(const PersonalChange& wanted, const LibraryItems& items,
                           RecordingTracker& tracker, ImportIndex& index) {
   ImportedItems imported{std::vector<ItemId>(wanted.described().size())};
@@ -295,6 +328,12 @@ ImportedItems match_items(const PersonalChange& wanted, const LibraryItems& item
     if (item.collection != Collection::playlist && !items.find(id)) {
       imported.unmatched.items.push_back(item);
       imported.unmatched.items.back().versions.clear();
+    }
+  }
+  for (const auto& id : imported.ids) {
+    if (const auto slot = imported.unknown.find(id);
+        slot != no_slot && imported.unknown.at(slot).kind == ItemKind::video) {
+      place_in_series(slot, imported.unknown, items, tracker.recordings());
     }
   }
   return imported;

@@ -2,6 +2,7 @@
 
 #include "actors/library/entries/film_files.hpp"
 #include "actors/library/entries/list_key.hpp"
+#include "actors/library/lists/film_marks.hpp"
 
 #include <algorithm>
 #include <cstdint>
@@ -58,8 +59,12 @@ Slot first_episode_after(const CatalogueStore& store, const std::vector<Slot>& e
 Slot series_of_deleted(const LibraryItems& items, Ref deleted) {
   const auto& known = *items.view().known();
   const auto& episode = known.at(deleted.slot());
-  const auto named = series_of(known, items.view().scope(), episode);
-  const auto series = items.groups().find(named.id());
+  // An imported episode lies in no media folder, so no scope but the whole holds its series.
+  const auto named = episode.folder == TextId::empty
+                         ? series_of(known, LibraryScope::all(), episode)
+                         : series_of(known, items.view().scope(), episode);
+  auto series = items.groups().find(named.id());
+  series = series == no_slot ? group_formerly(items, named.id()) : series;
   const auto other =
       series != no_slot || named.folder == nullptr
           ? no_slot

@@ -96,6 +96,10 @@ std::size_t description_bytes(const CatalogueStore& store, const std::vector<Slo
           entry.extension, entry.container, entry.audio_codec, entry.video_codec}) {
       bytes += store.text(text).size();
     }
+    if (const auto* film = entry.lists ? entry.lists->film.get() : nullptr) {
+      bytes += film->facts.series.size() + store.text(film->series.path).size() +
+               store.text(film->series.title).size();
+    }
     const auto parts = store.tag_parts(entry);
     for (std::size_t at = 0; at < parts.size(); ++at) {
       bytes += store.text(parts[at]).size();
