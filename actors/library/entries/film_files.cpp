@@ -55,6 +55,9 @@ std::tuple<std::uint32_t, std::uint32_t> episode_numbers(const StoredEntry& epis
 
 /// Returns what a series' id is hashed from: a database's name and id, or else the title and year.
 std::pair<std::string_view, std::string> series_name(const SeenSeries& series) {
+  if (!series.hidden.is_zero()) {
+    return {"{hidden}", to_text(series.hidden)};
+  }
   const auto& ids = series.ids;
   for (const auto& [database, id] :
        {std::pair("{tvdb}", ids.tvdb), {"{tmdb}", ids.tmdb}, {"{imdb}", ids.imdb}}) {
@@ -151,11 +154,19 @@ ItemId SeenSeries::season_id(std::uint32_t season) const {
 SeenSeries series_of(const CatalogueStore& store, const LibraryScope& scope,
                      const StoredEntry& episode) {
   const auto* folder = &episode.lists->film->series;
-  if (folder->title != TextId::empty &&
-      scope.contains(store.text(episode.folder), store.text(folder->path))) {
-    return {store.text(folder->title), folder->year, folder, ids_in_path(film_facts(episode))};
+  SeenSeries own{film_facts(episode).series, film_facts(episode).series_year};
+  if (folder->title == TextId::empty) {
+    return own;
   }
-  return {film_facts(episode).series, film_facts(episode).series_year};
+  const SeenSeries whole{store.text(folder->title), folder->year, folder,
+                         ids_in_path(film_facts(episode))};
+  if (scope.contains(store.text(episode.folder), store.text(folder->path))) {
+    return whole;
+  }
+  if (const auto id = whole.id(); id != own.id()) {
+    own.hidden = id;
+  }
+  return own;
 }
 
 Slot episode_in(const CatalogueStore& store, const LibraryPlace& series) {

@@ -3,13 +3,16 @@
 #include "actors/library/entries/item_id.hpp"
 #include "actors/library/entries/tag_values.hpp"
 #include "actors/library/lists/library_lists.hpp"
+#include "actors/library/names/film_names.hpp"
 #include "actors/library/names/text_folding.hpp"
 #include "actors/library/works/film_work.hpp"
 #include "actors/library/works/recording.hpp"
+#include "messages/base/legacy_text.hpp"
 
 #include <range/v3/view/reverse.hpp>
 
 #include <algorithm>
+#include <array>
 #include <set>
 #include <string>
 #include <utility>
@@ -130,6 +133,63 @@ std::vector<FilmCard> recut_in_place(const LibraryItems& items, const FormerFile
   return cards;
 }
 
+/// Databases can differ by a year about a film. If the lost file lay in a folder such as
+/// "Fox (2015)", returns the one film there with that title, a neighbouring year and its length.
+std::vector<FilmCard> redated_in_folder(const LibraryItems& items, const FormerFile& former,
+                                        Work work) {
+  const auto& store = items.store();
+  const auto& index = items.index().cards();
+  const auto& directory = former.store.text(former.entry().directory);
+  const auto named = read_film_name(display_name(split_path(directory).second));
+  const std::array names{title_hash(named.title, named.year - 1),
+                         title_hash(named.title, named.year),
+                         title_hash(named.title, named.year + 1)};
+  if (named.year == 0 || std::ranges::count(names, work.name) == 0) {
+    return {};
+  }
+  const auto is_unlike = [&](const FilmVersion& version) {
+    const auto& file = store.at(version.front());
+    return store.text(file.folder) != former.store.text(former.entry().folder) ||
+           store.text(file.directory) != directory ||
+           !have_same_length(work, index.work_at(version.front()));
+  };
+  std::vector<FilmCard> found;
+  for (const auto name : names) {
+    work.name = name;
+    for (auto& card : index.cards_of(work)) {
+      if (std::erase_if(card, is_unlike); !card.empty()) {
+        found.push_back(std::move(card));
+      }
+    }
+  }
+  found.resize(found.size() == 1 ? 1 : 0);
+  return found;
+}
+
+/// Returns the films that may replace the lost file of `work`, and whether they are only a guess.
+std::pair<std::vector<FilmCard>, bool> cards_after(const LibraryItems& items,
+                                                   const FormerFile& former, const Work& work) {
+  const auto& index = items.index().cards();
+  auto cards = index.cards_of(work);
+  if (cards.empty()) {
+    cards = recut_in_place(items, former, work);
+    return {cards.empty() ? redated_in_folder(items, former, work) : cards, true};
+  }
+  // The files of two series may state one title, and only folders that the caller cannot see
+  // differ.
+  const auto hidden_series = [&](const CatalogueStore& store, Slot slot) {
+    return work.season == 0 ? ItemId{}
+                            : series_of(store, items.view().scope(), store.at(slot)).hidden;
+  };
+  std::erase_if(cards, [&, own = hidden_series(former.store, former.slot)](const FilmCard& card) {
+    const auto file = card.front().front();
+    const auto other = hidden_series(items.store(), file);
+    return !own.is_zero() && !other.is_zero() && own != other &&
+           index.work_at(file).place != work.place;
+  });
+  return {std::move(cards), false};
+}
+
 std::optional<FoundSuccession> succession_of_work(const LibraryItems& items,
                                                   const FormerFile& former) {
   // A series' name depends on the visible folders. For a file outside them, use the whole library.
@@ -141,11 +201,7 @@ std::optional<FoundSuccession> succession_of_work(const LibraryItems& items,
   const auto work_on = [&index](const FilmCard& card) {
     return index.work_at(card.front().front());
   };
-  auto cards = index.cards_of(work);
-  const bool is_recut = cards.empty();
-  if (is_recut) {
-    cards = recut_in_place(items, former, work);
-  }
+  auto [cards, is_guess] = cards_after(items, former, work);
   // Drop candidates whose metadata is incomplete: a new probe may identify them as another video.
   std::erase_if(cards, [&](const FilmCard& card) {
     return !film_facts(items.store().at(card.front().front())).keys.is_complete;
@@ -161,7 +217,7 @@ std::optional<FoundSuccession> succession_of_work(const LibraryItems& items,
     return std::pair(each.first != work.first || each.last != work.last, episode_count(each));
   });
   FoundSuccession succession{{former.entry().id, former.entry().duration_ms}};
-  succession.is_guess = is_recut;
+  succession.is_guess = is_guess;
   const auto add = [&](const Heir& heir, const Work& held, std::uint64_t length_ms) {
     auto& placed = succession.heirs.emplace_back(
         placed_heir(heir, held, length_ms, work, succession.length_ms));

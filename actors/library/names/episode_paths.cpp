@@ -7,6 +7,7 @@
 #include "actors/library/names/text_folding.hpp"
 
 #include <algorithm>
+#include <array>
 #include <string>
 
 namespace hearth::home {
@@ -52,6 +53,26 @@ std::string_view without_series_title(std::string_view name, const NamedFolder& 
     }
   }
   return name;
+}
+
+/// Reads "[Group] Quay [576]" as an episode, although its only number looks like a picture's
+/// height. Nothing but the series' title may precede it. The usual heights also need a group's
+/// name.
+std::optional<EpisodeName> numbered_like_height(std::string_view name, const NamedFolder& series,
+                                                bool names_group) {
+  // With a further height at the end, the name's own is left to be read as a number.
+  auto read = without_picture_height(name) == name
+                  ? std::nullopt
+                  : read_episode_number(std::string(name) + "[720]", true);
+  if (!read) {
+    return std::nullopt;
+  }
+  const auto& title = read->series.title;
+  const bool is_usual =
+      std::ranges::count(std::array{480U, 720U, 1080U, 2160U}, read->episode) != 0;
+  const bool follows_series =
+      title.empty() || is_same_title(title, read_series_name(series.name).title);
+  return follows_series && (names_group || !is_usual) ? read : std::nullopt;
 }
 
 /// Reads "Episode 2" or a daily show's date from a video that is in no series or season folder.
@@ -150,6 +171,7 @@ std::optional<EpisodeName> episode_by_path(const VideoPath& path, const VideoEvi
     const auto name = without_series_title(path.name, above);
     read = read_episode_number(name, true);
     read = read ? read : read_episode_day(name);
+    read = read ? read : numbered_like_height(name, above, path.name.starts_with('['));
   }
   if (!read && is_in_series) {
     const bool is_tidied = path.film.is_understood() && !time_in_name(path.name);

@@ -131,13 +131,14 @@ FilmName series_before_numbers(std::string_view before) {
   return read_series_name(found ? found->before : before);
 }
 
-std::string title_after_numbers(std::string_view rest) {
+std::string title_after_numbers(std::string_view words) {
   static const NamePattern brackets(R"((?: ?\[[^\]]*\])+(?:-\w+)?$)");
-  if (const auto tags = brackets.find(rest)) {
-    rest = tags->before;
-  }
+  const auto tags = brackets.find(words);
+  const auto rest = without_picture_height(tags ? tags->before : words);
   const auto release = find_release_word(rest);
-  return tidy_words(release ? without_open_bracket(release->before) : rest);
+  const auto title = tidy_words(release ? without_open_bracket(release->before) : rest);
+  const auto late = release && title.empty() ? read_late_words(rest) : LateWords{};
+  return late.is_title ? late.text : title;
 }
 
 /// Builds an episode from a match whose groups are season (may be empty), episode, later episodes.
@@ -194,8 +195,7 @@ std::optional<NameMatch> find_bare_number(std::string_view name, std::string_vie
   };
   static const std::array clear{
       around("[ _.]-[ _.]", R"((?=$|[ _.]-[ _.]|[ _.]?[\[(]))"),
-      around(R"([\[{【]第?(?!(?:480|720|1080)\])(?=\d\d))",  // Episode "[12]", but not "[720]".
-             R"((?: ?end| fin|[话話集完])?[\]}】])"),
+      around(R"([\[{【]第?(?=\d\d))", R"((?: ?end| fin|[话話集完])?[\]}】])"),
       around("#", R"((?![\p{L}\d]))"),
       around(R"((?<![\p{L}\d]))", R"((?: ?of ?\d\d?|[. ]*(?:b[oö]l[uü]m|blm))(?![\p{L}\d]))")};
   static const std::array vague{
@@ -337,6 +337,8 @@ std::optional<EpisodeName> read_episode_number(std::string_view name, bool takes
       R"(第(?=\d+[话話集])))"
       R"(()(\d{1,4})((?:-e?\d{1,4})?)(?:v\d|[话話集])?(?![\p{L}\d]))");
   static const NamePattern broadcast(R"([ .][hp]dtv)");
+  const auto without_height = without_picture_height(name);
+  name = without_height;
   auto found = takes_bare_numbers ? find_loose_season(name) : std::nullopt;
   found = found ? found : worded.find(name);
   if (found || !takes_bare_numbers || read_episode_day(name)) {

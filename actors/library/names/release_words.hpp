@@ -17,9 +17,22 @@ namespace hearth::home {
 /// Matches the well-known names of film cuts, such as "Director's Cut" or "Unrated".
 [[nodiscard]] const NamePattern& any_cut();
 
+/// Removes the picture's height where it has no "p", as in "Quay 01 [576]" or "Quay 01 {720}". If
+/// `name` has several such numbers, only the last is the height.
+[[nodiscard]] std::string without_picture_height(std::string_view name);
+
+/// The unknown words that follow a word such as "1080p".
+struct LateWords {
+  std::string text = {};
+  bool is_title = false;  ///< They read like "Italy Race", and not like a release group's name.
+};
+
+[[nodiscard]] LateWords read_late_words(std::string_view words);
+
 struct TrailingWords {
-  std::string label = {};  ///< The words that say what the video shows, such as "Ceremony".
-  std::string cut = {};    ///< The words that name an edition, such as "Final Cut".
+  std::string label = {};     ///< The words that say what the video shows, such as "Ceremony".
+  std::string cut = {};       ///< The words that name an edition, such as "Final Cut".
+  std::string doubtful = {};  ///< Unknown words that may describe either the video or the copy.
 };
 
 /// Splits the text after a film's year or an episode's number, dropping words such as "1080p".

@@ -207,7 +207,9 @@ void add_film_evidence(const VideoPath& path, const VideoEvidence& evidence, con
     keys.film = title_hash(words.label, keys.film);
     facts.edition = facts.edition.empty() ? read_series_name(words.label).title : facts.edition;
   }
-  keys.label = words_hash(words.label);
+  // Doubtful words keep two files apart only if both have some, so they are no part of `keys.film`.
+  keys.label =
+      words_hash(words.label + (words.doubtful.empty() ? outer_words.doubtful : words.doubtful));
   const auto& stated = evidence.nfo ? evidence.nfo->details.film : FilmFacts{};
   const bool is_tagged = name.is_edition_tagged || (has_title && outer.is_edition_tagged);
   for (const auto& cut : {is_tagged ? name.edition + outer.edition : cut_of(name.edition),

@@ -80,6 +80,12 @@ std::array<std::uint64_t, 4> lookup_keys(const Work& work) {
           key("imdb", work.ids.imdb)};
 }
 
+bool have_same_length(const Work& one, const Work& other) {
+  constexpr std::uint64_t rounding_ms = 1000;
+  const auto [shorter, longer] = std::minmax(one.length_ms, other.length_ms);
+  return shorter != 0 && longer - shorter <= std::max(longer / 50, rounding_ms);
+}
+
 WorkVerdict weigh(const Work& one, const Work& other) {
   bool have_same_id = false;
   for (const auto id : {&WorkIds::tvdb, &WorkIds::tmdb, &WorkIds::imdb}) {
@@ -102,7 +108,11 @@ WorkVerdict weigh(const Work& one, const Work& other) {
       (one.season == 0 || one.last != 0);
   bool differ = lengths_differ || differ_in_label(one, other);
   if (is_vouched_for && one.season == 0) {
-    differ = lengths_differ && one.label != other.label;
+    // A folder such as "Rally (2023)" may also hold several events, which are roughly equally long.
+    const bool may_be_events = !have_same_id && one.cut == other.cut && one.length_ms != 0 &&
+                               other.length_ms != 0 && differ_in_label(one, other);
+    differ =
+        may_be_events ? !have_same_length(one, other) : lengths_differ && one.label != other.label;
   } else if (is_vouched_for) {
     // Equally numbered episodes of one series differ only if both have titles and these differ.
     differ = differ && differ_if_known(one.label, other.label);

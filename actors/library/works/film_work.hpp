@@ -27,6 +27,9 @@ enum class WorkVerdict : std::uint8_t {
 
 [[nodiscard]] WorkVerdict weigh(const Work& one, const Work& other);
 
+/// Whether both lengths are known, and as close as those of two releases of one cut usually are.
+[[nodiscard]] bool have_same_length(const Work& one, const Work& other);
+
 /// Whether a share link may switch from `former` to its replacement `heir`. Both must be the same
 /// film or episode (see `weigh`), with the same cut and a similar length, and lie in the same
 /// folder. A folder named after the film, or a subfolder of the series, may differ.

@@ -223,6 +223,27 @@ TEST(FilmNames, AllInTheFolderOfASeriesIsItsEpisodes) {
   });
 }
 
+TEST(FilmNames, APicturesHeightIsNoEpisodeNumber) {
+  for (const std::string height : {"360", "480", "576", "720", "1080", "1440", "2160"}) {
+    for (const auto& name :
+         {"Quay 03 [" + height + "]", "Quay 03 {" + height + "}", "Quay (" + height + ") 03",
+          "Quay 03 - " + height, "Quay_03_[" + height + "]", "Quay - 03 {" + height + "}",
+          "[Grp] Quay [" + height + "][03]", "Quay S01E03 {" + height + "}"}) {
+      EXPECT_EQ(identified({.path = "TV/Quay/" + name + ".mkv"}), "episode Quay 1/3: Episode 3")
+          << name;
+    }
+    for (const auto& name : {"[Grp] Quay [" + height + "][1080]", "[Grp] Quay [" + height + "]",
+                             "[Grp] Quay [" + height + "][720p]", "Quay - " + height + " [720]"}) {
+      EXPECT_EQ(identified({.path = "TV/Quay/" + name + ".mkv"}),
+                std::string("episode Quay 1/").append(height).append(": Episode ").append(height))
+          << name;
+    }
+  }
+  expect_identified({{"TV/Quay/Reefs [576].mkv", "episode Quay 1/0: Reefs [576]"},
+                     {"TV/Quay/Quay [1080].mkv", "episode Quay 1/0: Quay [1080]"},
+                     {"TV/Quay/Quay [576].mkv", "episode Quay 1/576: Episode 576"}});
+}
+
 TEST(FilmNames, AFilmsFolderMendsTheNameOfAReleaseOrADisc) {
   expect_identified({{"Quiet.Shore.2016.1080p.BluRay-GRP/grp-quiet.shore.2016.1080p.mkv",
                       "film: Quiet Shore (2016)"},

@@ -194,6 +194,13 @@ const std::vector<FilePair> pairs_of_one_work{
     {"Salt & Stone (2015).mkv", "Salt.and.Stone.2015.1080p.BluRay.mkv"},
     {"Fox.2015.LIMITED.German.DL.1080p.BluRay.x264-ABC.mkv", "Fox (2015) [720p] [YTS.MX].mp4"},
     {"Fox (2015) (1080p BluRay x265 10bit Tigole).mkv", "Fox (2015) - DVD - Copy.mkv"},
+    {"Fox.2015.2160p.UHD.BluRay.REMUX.DV.HDR10Plus.HEVC.TrueHD.7.1.Atmos-Grp.mkv",
+     "fox.2015.1080p.amzn.web-dl.ddp5.1.h.264-abc[site].mkv"},
+    {"Fox.2015.720p.BluRay.x264.Ganool.mkv", "Fox.2015.1080p.BluRay.DTS-HD.MA.5.1.x264-ABC.mkv"},
+    {"Fox (2015) 1080p BrRip x264 - YIFY.mp4",
+     "Fox 2015 720p WEB Dual Audio Hindi English ESub.mkv"},
+    {"Fox.2015.1080p.BluRay.Directors.Cut.x264-ABC.mkv", "Fox (2015).mkv", 100},
+    {"Rally.2023.1080p.WEB.Italy.Race.mkv", "Rally.2023.Italy.Race.720p.HDTV.x264-ABC.mkv"},
     {"Fox.2015.Directors.Cut.1080p.mkv", "Fox (2015).mkv", 100},
     {"Fox (2015) {edition-For Grandma}.mkv", "Fox (2015).mkv", 30},
     {"Fox (2015)/Fox (2015) - For the car.mkv", "Fox (2015)/Fox (2015) - Cinema.mkv"},
@@ -229,10 +236,33 @@ const std::vector<FilePair> pairs_of_two_works{
     {"Sport/Rally.2023.Round01.Sweden.1080p.WEB.mkv",
      "Sport/Rally.2023.Round02.Mexico.1080p.WEB.mkv"},
     {"Rally (2023)/Rally.2023.Round01.1080p.mkv", "Rally (2023)/Rally.2023.Round02.1080p.mkv"},
+    {"Rally.2023.1080p.WEB.Italy.Race.mkv", "Rally.2023.1080p.WEB.Spain.Race.mkv"},
+    {"Rally.2023.1080p.WEB.Italy.Race.mkv", "Rally.2023.1080p.WEB.mkv"},
+    {"Rally 2023 1080p WEB Italy.mkv", "Rally 2023 1080p WEB Spain.mkv"},
+    {"rally.2023.1080p.web.italy.x264-abc.mkv", "rally.2023.1080p.web.spain.x264-abc.mkv"},
+    {"Rally.2023.1080p.WEB.Italian.Race.mkv", "Rally.2023.1080p.WEB.Spanish.Race.mkv"},
+    {"Rally.2023.Italy.1080p.WEB.FP1.mkv", "Rally.2023.Italy.1080p.WEB.FP2.mkv"},
+    {"Rally (2023) [1080p] (Day 1).mkv", "Rally (2023) [1080p] (Day 2).mkv"},
+    {"Rally (2023)/Rally.2023.1080p.Italy.mkv", "Rally (2023)/Rally.2023.1080p.Spain.mkv", 57},
+    {"Rally.2023.05.14.1080p.WEB.Race.mkv", "Rally.2023.05.14.1080p.WEB.Qualifying.mkv"},
     {"F1.2023.Italian.Grand.Prix.1080p.mkv", "F1.2023.Spanish.Grand.Prix.1080p.mkv"},
     {"TV/News/News - 2024-03-05 - Morning Edition.mkv",
      "TV/News/News - 2024-03-05 - Evening Edition.mkv"}};
 INSTANTIATE_TEST_SUITE_P(Names, TwoWorksTest, ::testing::ValuesIn(pairs_of_two_works));
+
+TEST_F(HeirsTest, ANeighbouringYearInheritsOnlyInTheFilmsFolderAndWithItsLength) {
+  const auto replaced = [this](const std::string& title, const std::string& folder,
+                               const std::string& year, std::uint64_t minutes) {
+    const auto outcome = replace(video(folder + '/' + title + ".2014.720p.WEB-DL.mkv"),
+                                 video(folder + '/' + title + '.' + year + ".1080p.mkv", minutes));
+    return outcome.substr(outcome.find(' ') + 1);
+  };
+  EXPECT_EQ(replaced("Fox", "Fox (2015)", "2015", 61), "1@0");
+  EXPECT_EQ(replaced("Owl", "Owl (2014)", "2015", 60), "1@0");
+  EXPECT_EQ(replaced("Elk", "Elk (2015)", "2015", 63), "0@0");
+  EXPECT_EQ(replaced("Bee", "Bee (2014)", "2016", 60), "0@0");
+  EXPECT_EQ(replaced("Rally", "Rally", "2015", 60), "0@0");
+}
 
 TEST_F(HeirsTest, AFileThatFitsTwoNamesakesIsNeither) {
   add("Kids/Leo (2023) {tmdb-101}.mkv");
