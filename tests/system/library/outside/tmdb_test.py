@@ -147,6 +147,21 @@ class TmdbTest(OutsideSite):
         self.plot("Bars.", "series")
         self.until("one series", lambda: titles(self.view("series")) == ["Harbour Nights"])
 
+    def test_a_series_keeps_its_marks_and_links_through_each_change_of_its_match(self):
+        self.put(f"{HARBOUR}/s01e01.mkv", f"{HARBOUR}/s01e02.mkv")
+        self.start()
+        self.turn_on()
+        series, owner = self.plot("Boats.", "series"), self.phone()
+        secret = self.ask("link", "create", series["id"])["url"].rsplit("/", 1)[1]
+        owner.call("PUT", f"{owner.home}/items/{series['id']}/favourite")
+        nights, lights = (52, "Harbour Nights"), (11, "Harbour Lights")
+        for match, title in (nights, lights, nights):
+            self.pc.run("tmdb", "pick", self.view("series")[0]["id"], match)
+            self.until(title, lambda title=title: titles(self.view("series")) == [title])
+            self.rescan()
+            self.assertEqual(titles(self.view("favourites")), [title])
+            self.assertEqual(Phone().call("GET", f"shared/{secret}")["item"]["title"], title)
+
     @long_only  # The same pictures and plays by another route.
     def test_a_gateway_gets_the_pictures_and_its_plays_are_scrobbled(self):
         self.put(f"{HARBOUR}/s01e01.mkv")
