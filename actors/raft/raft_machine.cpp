@@ -107,15 +107,37 @@ void RaftMachine::persisted(WriteNumber number, Instant now) {
   }
 }
 
+/// A term that falls, or a second vote in one term, could elect two leaders. The vote has not left
+/// yet, so it is taken back. Under a fallen term, a deposed leader may already have replaced
+/// entries in memory, and only the disk still has the right ones.
+void RaftMachine::guard_hard_state(Instant now) {
+  const auto& before = written_hard_state_;
+  is_halted_ = is_halted_ || !HEARTH_INVARIANT(term() >= before.term);
+  if (is_halted_) {
+    follow(before.term, {}, now);
+    held_.clear();
+    messages_.clear();
+    stage_.clear();
+    reads_.clear();
+    return;
+  }
+  const auto cast = term() == before.term ? before.vote : NodeId{};
+  const auto is_other_vote = [this](const Held& held) {
+    return std::holds_alternative<VoteReply>(held.message.body) && held.message.term == term() &&
+           held.message.to != hard_state_.vote;
+  };
+  const bool votes_once =
+      (cast.is_zero() || hard_state_.vote == cast) && std::ranges::none_of(held_, is_other_vote);
+  if (!HEARTH_INVARIANT(votes_once)) {
+    hard_state_.vote = cast;
+    std::erase_if(held_, is_other_vote);
+  }
+}
+
 void RaftMachine::write(Effects& effects, Instant now) {
   if (!must_write()) {
     return;
   }
-  // A term that falls, or a second vote in one term, could elect two leaders.
-  const auto& before = written_hard_state_;
-  HEARTH_INVARIANT(hard_state_.term > before.term ||
-                   (hard_state_.term == before.term &&
-                    (before.vote.is_zero() || hard_state_.vote == before.vote)));
   auto& write = effects.write.emplace();
   if (hard_state_ != written_hard_state_) {
     write.hard_state = hard_state_;
@@ -146,18 +168,22 @@ void RaftMachine::send_when_durable(const NodeId& to, Body body) {
 // ---- turns ----
 
 void RaftMachine::commit_up_to(Index index) {
-  HEARTH_CHECK(index <= log_.last_index());
+  if (!HEARTH_INVARIANT(index <= log_.last_index())) {
+    return;
+  }
   for (; commit_ < index; ++commit_) {
-    if (role_ == RaftRole::leader) {
-      HEARTH_INVARIANT(reign_.uncommitted_bytes >= log_.at(commit_ + 1).bytes());
+    if (role_ == RaftRole::leader &&
+        HEARTH_INVARIANT(reign_.uncommitted_bytes >= log_.at(commit_ + 1).bytes())) {
       reign_.uncommitted_bytes -= log_.at(commit_ + 1).bytes();
     }
   }
 }
 
 void RaftMachine::applied(Index index) {
-  HEARTH_INVARIANT(index <= commit_);
-  applied_ = std::max(applied_, std::min(index, commit_));
+  if (!HEARTH_INVARIANT(index <= commit_)) {
+    return;  // Entries that count as applied may be trimmed.
+  }
+  applied_ = std::max(applied_, index);
   freshness_.applied(applied_);
 }
 
@@ -241,6 +267,7 @@ void RaftMachine::take(Effects& effects, Instant now) {
     effects.stop = stop_;
     return;
   }
+  guard_hard_state(now);
   if (role_ == RaftRole::leader) {
     if (reign_.reads.wants_round() && commit_ >= reign_.no_op) {
       begin_round(now);
@@ -251,9 +278,11 @@ void RaftMachine::take(Effects& effects, Instant now) {
     push_transfer();
     abdicate_if_removed(now);
   }
-  acknowledge();
-  write(effects, now);
-  deliver(effects);
+  if (!is_halted_) {
+    acknowledge();
+    write(effects, now);
+    deliver(effects);
+  }
   const Leadership current{role_, term(), leader_};
   if (current != told_) {
     effects.leadership = current;

@@ -134,6 +134,8 @@ class RaftMachine final {
   [[nodiscard]] bool is_disk_slow(Instant now) const;
 
  private:
+  friend struct RaftSaboteur;  // Tests break the invariants with it, which no input can.
+
   struct Transfer {
     NodeId to;
     Instant deadline;
@@ -165,6 +167,7 @@ class RaftMachine final {
   void send(const NodeId& to, Body body) { send(to, term(), std::move(body)); }
   void send(const NodeId& to, Term term, Body body);
   void send_when_durable(const NodeId& to, Body body);
+  void guard_hard_state(Instant now);
   void write(Effects& effects, Instant now);
   void deliver(Effects& effects);
   void configure();
@@ -278,6 +281,7 @@ class RaftMachine final {
   bool recalled_ = false;
   NodeId refuted_by_;  // the connected peer whose history is not ours, or zero
   std::optional<Error> stop_;
+  bool is_halted_ = false;  // It writes, sends and delivers nothing until the process restarts.
 
   // to be told
   Leadership told_;

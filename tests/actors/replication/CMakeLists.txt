@@ -17,6 +17,7 @@ hearth_test(replication
     actors/replication/group_replica_test.cpp actors/replication/group_snapshot_test.cpp
     actors/replication/group_store_test.cpp
     actors/replication/group_cluster_test.cpp
+    actors/replication/raft_invariants_test.cpp
     actors/replication/raft_paper_test.cpp actors/replication/raft_regressions_test.cpp
     actors/replication/raft_swarm_test.cpp actors/replication/replicated_reader_test.cpp
     actors/replication/stage.cpp actors/replication/stored_replica.cpp
