@@ -188,7 +188,9 @@ std::vector<std::string> failures_of(const Drill& drill, const RunOutcome& outco
   for (const auto& probe : never_sampled(drill, outcome)) {
     failures.push_back(fmt::format("{} was never measured", probe));
   }
-  if (objectives.rto && !drill.method.empty() && !outcome.rto) {
+  const bool is_still_out =
+      std::ranges::any_of(outcome.outages, [](const Outage& outage) { return !outage.end; });
+  if (is_still_out || (objectives.rto && !drill.method.empty() && !outcome.rto)) {
     failures.emplace_back("steady state never restored");
   } else if (objectives.rto && outcome.rto && *outcome.rto > *objectives.rto) {
     failures.push_back(slow_recovery(drill, outcome));
