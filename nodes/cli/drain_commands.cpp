@@ -107,33 +107,52 @@ Result<relay::DrainShown> wait_until_empty(const std::filesystem::path& folder,
   return shown;
 }
 
-/// False also if the folder cannot be read, because a drain must work without the question.
-bool is_last_open(const std::filesystem::path& folder) {
-  const auto shown = ask_super_peer(folder, {});
-  if (!shown || shown.value().draining) {
-    return false;
-  }
+/// False also if the node list cannot be read.
+bool has_stand_in(const std::filesystem::path& folder) {
   const auto known = newest_list_at(folder.string(), "");
   const auto own = load_identity(folder / "identity");
-  return known && own && !doctor::does_another_take_homes(known.value().nodes.list, own.value().id);
+  return known && own && doctor::does_another_take_homes(known.value().nodes.list, own.value().id);
 }
 
-/// A script has no terminal, and goes on.
-bool is_drain_declined(const DrainFlags& flags, const std::filesystem::path& folder) {
-  return !flags.yes && !flags.json && ::isatty(STDIN_FILENO) != 0 && ::isatty(STDERR_FILENO) != 0 &&
-         is_last_open(folder) &&
-         !agrees(
-             "No other super-peer takes homes, so nothing will play away from home until you "
-             "undrain or start one. Drain it? [y/N] ");
+Error last_one_stays() {
+  return {ErrorCode::value_invalid,
+          "this super-peer is not drained, because no other one takes homes, and nothing would "
+          "play away from home: undrain or start another one, or give --yes"};
+}
+
+/// Drains the last super-peer that takes homes only if the operator confirms that.
+Result<relay::DrainShown> begin_drain(const DrainFlags& flags,
+                                      const std::filesystem::path& folder) {
+  const relay::DrainAsked order{0, true, std::chrono::seconds(flags.within_s)};
+  HEARTH_TRY_VALUE(before, ask(folder, {}));
+  if (flags.yes || before.draining) {
+    return ask(folder, order);
+  }
+  if (!has_stand_in(folder)) {
+    if (flags.json || ::isatty(STDIN_FILENO) == 0 || ::isatty(STDERR_FILENO) == 0) {
+      return last_one_stays();
+    }
+    const bool is_confirmed = agrees(
+        "No other super-peer takes homes, so nothing will play away from home until you undrain or "
+        "start one. Drain it? [y/N] ");
+    return is_confirmed ? ask(folder, order) : Error{ErrorCode::not_allowed, "nothing was drained"};
+  }
+  auto shown = ask(folder, order);
+  // A script may drain all servers at once, and then each has counted on the others.
+  if (shown && !has_stand_in(folder)) {
+    HEARTH_TRY(ask(folder, {0, false}));
+    return last_one_stays();
+  }
+  return shown;
 }
 
 void drain(const DrainFlags& flags, bool draining, Invocation& invocation) {
-  auto folder = folder_of(flags);
-  if (folder && draining && is_drain_declined(flags, folder.value())) {
-    folder = Error{ErrorCode::not_allowed, "nothing was drained"};
+  const auto folder = folder_of(flags);
+  if (!folder) {
+    invocation.exit_code = report_failure(folder.error());
+    return;
   }
-  auto shown = folder ? ask(folder.value(), {0, draining, std::chrono::seconds(flags.within_s)})
-                      : Result<relay::DrainShown>(folder.error());
+  auto shown = draining ? begin_drain(flags, folder.value()) : ask(folder.value(), {0, false});
   if (shown && flags.wait) {
     shown = wait_until_empty(folder.value(), flags, shown.value());
   }
@@ -167,7 +186,7 @@ void add_drain_commands(CLI::App& group, Invocation& invocation) {
                    fmt::format("Seconds until what has not moved is cut [{}]", within_s_default))
       ->check(CLI::Range(0U, within_s_max));
   drain_command->add_flag("--wait", flags->wait, "Come back when it is empty");
-  drain_command->add_flag("--yes", flags->yes, "Do not ask before draining the last super-peer");
+  drain_command->add_flag("--yes", flags->yes, "Also drain the last super-peer that takes homes");
   add("undrain", "Let a super-peer take homes again", false);
 }
 

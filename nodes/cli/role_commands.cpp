@@ -4,8 +4,10 @@
 #include "nodes/cli/role_joining.hpp"
 #include "nodes/cluster/roles/disk_reserve.hpp"
 #include "nodes/common/client/outside_client.hpp"
+#include "nodes/common/link/socket.hpp"
 #include "nodes/common/support/files/data_folder.hpp"
 #include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/text/endpoint_text.hpp"
 #include "nodes/home/backup/damage.hpp"
 #include "nodes/home/roles/home_folder.hpp"
 #include "nodes/home/roles/new_program.hpp"
@@ -139,31 +141,66 @@ Result<void> run_role(const std::string& role, const RoleFlags& flags, const Set
   }
   auto options = gateway_options(settings);
   if (const auto owner = options ? role_of_folder(options.value().node.data) : options.error();
-      owner && owner.value() == role) {
+      owner && owner.value() == role && !is_in_use(options.value().node.data)) {
     refill_disk_reserve(options.value().node.data, Reserve::quarter);
   }
   return run_with(std::move(options), flags.ready_fd, stop, run_gateway);
+}
+
+/// A role listens only after it has joined, remembered its flags and opened its log, so a start
+/// that a taken port will refuse is refused here. Other problems are left to the role to explain.
+Result<void> check_role_ports(const std::string& role, const RoleFlags& flags,
+                              const Settings& settings, const std::filesystem::path& data) {
+  const bool is_standalone = flags.join.standalone || !is_cluster_member(data);
+  for (const auto& name :
+       {role + ".listen", role + ".data_listen", role + ".http", std::string("node.admin")}) {
+    if (!settings.all().contains(name) || (role == "home" && settings.origin(name) == "default" &&
+                                           (name == "home.http" || is_standalone))) {
+      continue;  // A home moves away from such a default.
+    }
+    for (const auto& value : settings.list(name)) {
+      const auto address = parse_endpoint(value);
+      const auto listener =
+          address ? listen_on(address.value().host, address.value().port) : address.error();
+      if (!listener && listener.error().code == ErrorCode::in_use) {
+        return listener.error();
+      }
+    }
+  }
+  return {};
+}
+
+/// Gives up part of the reserve on a full disk, unless the start is going to be refused.
+Result<void> prepare_role(const std::string& role, const RoleFlags& flags,
+                          const Settings& settings) {
+  const auto data = data_folder_of(role, flags);
+  if (!data || is_in_use(data.value())) {
+    return {};
+  }
+  HEARTH_TRY(logs::check(log_options(role, settings)));
+  HEARTH_TRY(check_role_ports(role, flags, settings, data.value()));
+  if (const auto owner = role_of_folder(data.value());
+      role != "home" && owner && owner.value() == role && check_settings(role, settings)) {
+    draw_on_disk_reserve(data.value());
+  }
+  return {};
 }
 
 Result<void> begin_role(const std::string& role, const RoleFlags& flags) {
   if (flags.isolated) {
     ::unsetenv(join_token_variable);
   }
-  if (const auto data = data_folder_of(role, flags); data && !is_in_use(data.value())) {
-    draw_on_disk_reserve(data.value());
-  }
   const auto given = settings_of(role, flags);
   if (!given) {
     return given.error();
   }
   const auto settings = role == "home" ? without_overridden_flags(given.value()) : given.value();
-  if (role == "home" || role == "gateway") {
-    if (auto joined = join_role(role, settings, flags.join); !joined) {
-      return joined;
-    }
+  auto ended = prepare_role(role, flags, settings);
+  if (ended && (role == "home" || role == "gateway")) {
+    HEARTH_TRY(join_role(role, settings, flags.join));
   }
   StopSignals stop;
-  auto ended = run_role(role, flags, settings, given.value(), stop);
+  ended = ended ? run_role(role, flags, settings, given.value(), stop) : ended;
   if (!ended && role == "home" && ended.error().detail.ends_with("in use by another process")) {
     return Error{
         ended.error().code,

@@ -79,6 +79,22 @@ std::vector<RunningServer> running_servers(const std::string& data) {
   return servers;
 }
 
+seal::NodeList servers_behind(const store::ObjectStore& store, const std::string& data) {
+  const auto nodes = find_local_nodes(data);
+  for (const auto& node : nodes ? nodes.value() : std::vector<LocalNode>()) {
+    if (!uses_a_store(node)) {
+      continue;
+    }
+    const auto running = ask_event_store(node.data);
+    if (const auto own = running ? running : store_of_stopped(node);
+        own && own.value() == store.location()) {
+      const auto known = newest_list_of(node);
+      return known ? known.value().nodes.list : seal::NodeList{};
+    }
+  }
+  return {};
+}
+
 Result<std::shared_ptr<store::ObjectStore>> find_store(const std::string& flag,
                                                        const std::string& data) {
   const auto named =

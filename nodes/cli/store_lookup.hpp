@@ -1,6 +1,7 @@
 #pragma once
 // Which object store a command means.
 
+#include "messages/seal/node_list.hpp"
 #include "nodes/common/store/object_store.hpp"
 
 #include <filesystem>
@@ -24,5 +25,10 @@ struct RunningServer {
 /// Errors: `not_found`, `value_invalid` (the servers have different stores), those of `open_store`.
 [[nodiscard]] Result<std::shared_ptr<store::ObjectStore>> find_store(const std::string& flag,
                                                                      const std::string& data = {});
+
+/// The node list of a server in `data`, or on this machine, that uses `store`. It is empty if there
+/// is no such server. Blocks for at most 2 s.
+[[nodiscard]] seal::NodeList servers_behind(const store::ObjectStore& store,
+                                            const std::string& data);
 
 }  // namespace hearth::cli

@@ -18,6 +18,7 @@
 #include "nodes/common/support/text/endpoint_text.hpp"
 #include "nodes/common/support/text/json_text.hpp"
 #include "nodes/launch/first_start.hpp"
+#include "nodes/launch/port_book.hpp"
 #include "nodes/launch/server_admin.hpp"
 #include "nodes/launch/server_edge.hpp"
 #include "nodes/launch/server_setup_text.hpp"
@@ -64,18 +65,84 @@ Result<void> check_history(const ServerFolder& folder) {
                            folder.path().string())};
 }
 
+/// Once the server has joined, its invitation's file may be deleted and its store is remembered.
+Result<void> check_first_join(const ServeFlags& flags, const Result<Invitation>& invitation,
+                              const std::string& store) {
+  if (!flags.invitation || ServerFolder::is_set_up(flags.data)) {
+    return {};
+  }
+  HEARTH_TRY(invitation);
+  HEARTH_TRY_VALUE(own, absolute_path(fs::path(flags.data) / "store"));
+  if (!flags.store.empty() || own != store) {
+    return {};
+  }
+  return Error{ErrorCode::value_invalid,
+               fmt::format("servers need one store that all of them reach, or each finds only its "
+                           "own avatars, packages and events: give this one and the others the "
+                           "same --store FOLDER or s3://BUCKET/PREFIX (docs/operating/store.md). "
+                           "To do without, give it `--store {}`",
+                           own.string())};
+}
+
+/// The entry with which the server in `data` ran last, read without changing its folder.
+std::optional<ServerEntry> remembered_entry(const fs::path& data) {
+  const auto cluster = load_cluster(data / "cluster.toml");
+  const auto filed =
+      cluster ? load_node_list(data / "node_list", cluster.value()) : cluster.error();
+  const auto own = load_identity(data / "directory" / "identity");
+  if (!filed || !own) {
+    return std::nullopt;
+  }
+  const auto servers = servers_of(filed.value().list);
+  const auto found = std::ranges::find(servers, own.value().id, &ServerEntry::id);
+  return found == servers.end() ? std::nullopt : std::optional(*found);
+}
+
+/// The roles would find a taken port only after the cluster is founded, or its list signed anew.
+Result<void> check_server_ports(const ServeFlags& flags, const ServerEntry& given,
+                                ServerEdge& edge) {
+  HEARTH_TRY(edge.check_ports());
+  const auto self = flags.address.empty() ? remembered_entry(flags.data) : given;
+  if (!self) {
+    return {};
+  }
+  for (const auto port : {Port::control, Port::data, Port::directory, Port::super_peer_admin,
+                          Port::directory_admin}) {
+    const auto free =
+        up::check_free({port > Port::directory ? flags.admin : "::", self->port(port)});
+    if (!free && free.error().code == ErrorCode::in_use) {
+      return Error{ErrorCode::in_use, free.error().detail +
+                                          "; stop the program that has the port, or choose other "
+                                          "ports with --public HOST:PORT"};
+    }
+  }
+  return {};
+}
+
+/// Checks the ports and takes the folder's lock. Only then may a full disk cost the reserve.
+Result<std::unique_ptr<DataFolder>> take_server_folder(const ServeFlags& flags,
+                                                       const ServerEntry& given, ServerEdge& edge) {
+  // A server that runs in this folder has the ports too, and the lock's error explains that better.
+  const bool is_running = is_in_use(flags.data);
+  HEARTH_TRY(is_running ? Result<void>() : check_server_ports(flags, given, edge));
+  auto lock = DataFolder::open(flags.data, ServerFolder::role);
+  if (!lock && lock.error().code == ErrorCode::disk_full) {
+    draw_on_disk_reserve(flags.data);
+    lock = DataFolder::open(flags.data, ServerFolder::role);
+  }
+  HEARTH_TRY(lock && is_running ? check_server_ports(flags, given, edge) : Result<void>());
+  return lock;
+}
+
 /// Makes the keys that are missing, founds or joins the cluster, and completes `self`.
-Result<ServerFolder> set_up(const fs::path& data, const ServeFlags& flags, ServerEntry& self) {
+Result<ServerFolder> set_up(const fs::path& data, const ServeFlags& flags,
+                            const Result<Invitation>& invitation, ServerEntry& self) {
   HEARTH_TRY_VALUE(directory, init_node_folder(data / "directory", "directory"));
   HEARTH_TRY_VALUE(super_peer, init_node_folder(data / "super-peer", "super-peer"));
   self.directory = directory.keys;
   self.super_peer = super_peer.keys;
   self.region = flags.region.empty() ? self.own_region() : flags.region;
   if (flags.invitation) {
-    const auto invitation = read_invitation(*flags.invitation);
-    if (!invitation && !ServerFolder::is_set_up(data)) {  // Afterwards its file may be deleted.
-      return invitation.error();
-    }
     HEARTH_TRY(invitation ? ServerFolder::join(data, invitation.value()) : Result<void>());
   } else if (!ServerFolder::is_set_up(data)) {
     HEARTH_TRY(ServerFolder::found(data, self, SystemClock().now()));
@@ -307,21 +374,21 @@ Result<int> serve(const ServeFlags& flags) {
       !is_there(fs::path(flags.data) / "cluster.toml")) {
     HEARTH_TRY(check_domain_is_free(chosen.value().service));
   }
-  draw_on_disk_reserve(flags.data);
   HEARTH_TRY_VALUE(edge, chosen);
-  HEARTH_TRY_VALUE(lock, DataFolder::open(flags.data, ServerFolder::role));
-  HEARTH_TRY(edge.check_ports());
-  warn_of_new_urls(flags, edge);
+  const auto invitation = flags.invitation ? read_invitation(*flags.invitation) : Error{};
+  HEARTH_TRY(check_first_join(flags, invitation, store.value()));
   auto& self = entry.value();
+  HEARTH_TRY_VALUE(lock, take_server_folder(flags, self, edge));
+  warn_of_new_urls(flags, edge);
   const auto& data = lock->path();
-  HEARTH_TRY_VALUE(folder, set_up(data, flags, self));
+  HEARTH_TRY_VALUE(folder, set_up(data, flags, invitation, self));
   HEARTH_TRY(update_entry(folder, self));
+  if (!flags.store.empty()) {
+    HEARTH_TRY(remember_store(data, store.value()));
+  }
   HEARTH_TRY_VALUE(is_admitted, wait_for_admission(folder, self));
   if (!is_admitted) {
     return static_cast<int>(ExitCode::ok);
-  }
-  if (!flags.store.empty()) {
-    HEARTH_TRY(remember_store(data, store.value()));
   }
   HEARTH_TRY(edge.prepare(data));
   refill_disk_reserve(data);

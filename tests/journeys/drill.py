@@ -118,7 +118,8 @@ class Rehearsal:
         self.invitation = re.search(r"hearth://\S+", eventually(lambda: first.hearth("invite")))[0]
         for name in ("eu", "ap"):
             self.servers[name].write("etc/hearth-invitation", self.invitation)
-            self.serve(name, "--join", "/etc/hearth-invitation")
+            self.serve(name, "--join", "/etc/hearth-invitation",
+                       "--store", "/var/lib/hearth/server/store")
 
         def request_of(server):
             found = re.search(r"hearth cluster admit '([^']+)'", server.journal())

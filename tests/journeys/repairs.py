@@ -175,7 +175,7 @@ class Founded:
         new = self.create("directory")
         (stays.folder / "new.toml").write_text(self.blocks[new])
         admit = ("cluster", "admit", "new.toml", "--replace", self.ids[old][:8], "--data", "data",
-                 "--offline", "request", *self.keep_edge, *flags)
+                 "--offline", "request", "--yes", *self.keep_edge, *flags)
         stays.hearth(*admit, code=TRY_AGAIN)
         shutil.move(stays.folder / "request", self.operator.folder)
         self.operator.hearth("cluster", "sign", "request", "--root", self.root_key, "--yes")
@@ -315,7 +315,7 @@ def run_servers(servers):
         first.hearth("node", "drain", "--wait")
         second = servers.running["three"]
         second.hearth("cluster", "retire", HOSTS["two"], "--root", servers.offline / "root-1.key",
-                      "--keep-edge", edge)
+                      "--keep-edge", edge, "--yes")
         servers.running.pop("two").close()
         servers.assert_healthy()
     with step("The home that knew only the first server returns with a current invitation"):

@@ -111,8 +111,9 @@ class Servers:
         self.invitation = self.running[admitter].hearth("invite").strip()
         server = self.running[host] = self.machine(name, host)
         request = server.start("serve", "--public", HOSTS[host], "--domain", DOMAIN, "--join",
-                               self.invitation, until=r"cluster admit '(\S+)'")[1]
-        self.running[admitter].hearth("cluster", "admit", request,
+                               self.invitation, "--store", DATA / "server/store",
+                               until=r"cluster admit '(\S+)'")[1]
+        self.running[admitter].hearth("cluster", "admit", request, "--yes",
                                       "--root", self.offline / "root-1.key")
 
     def lose(self, host):
@@ -166,7 +167,7 @@ class Servers:
     @step("The first server loses its disk, and is replaced")
     def replace_first(self):
         self.lose("edge")
-        self.running["two"].hearth("cluster", "retire", HOSTS["edge"],
+        self.running["two"].hearth("cluster", "retire", HOSTS["edge"], "--yes",
                                    "--root", self.offline / "root-2.key")
         self.add("replacement", "edge", admitter="two")
         self.assert_healthy()

@@ -151,7 +151,7 @@ class Operator:
         """As kubernetes.md says, with the root key outside the cluster."""
         stays = next(each for each in self.directories() if each is not pod)
         block = block_of(pod).encode()
-        admit = ("hearth", "cluster", "admit", "-", *flags, "--offline", "/tmp/request")
+        admit = ("hearth", "cluster", "admit", "-", *flags, "--yes", "--offline", "/tmp/request")
         asked = stays.exec(*admit, stdin=block, check=False)
         assert b"now holds the request" in asked.stderr, asked.stderr
         (self.root / "request").write_bytes(stays.exec("cat", "/tmp/request").stdout)

@@ -15,6 +15,7 @@ import unittest
 
 from cluster import MEDIA, PROGRAM, Cluster, EdgeCluster, https_connection, media_files, wait_for
 from seaweed import SECRET_KEY, Seaweed
+from servers.serve_test import DEGRADED, Machine
 
 MANUAL = pathlib.Path(__file__).parents[2] / "docs/operating/events.md"
 QUESTIONS = re.findall(r"```sql\n(.*?)```", MANUAL.read_text(), re.DOTALL)
@@ -84,6 +85,22 @@ class QueryTest(unittest.TestCase):
         self.assertEqual({row["kind"] for row in answers[6]}, {"leader"})
         self.assertEqual([(row["role"], row["region"]) for row in answers[9]],
                          [("directory", leader["region"])])
+
+    def test_a_result_from_one_of_several_stores_is_partial(self):
+        first, second = (Machine(self.work / name) for name in ("first", "second"))
+        for server in (first, second):
+            self.addCleanup(server.stop)
+        invitation = first.start("serve", "--public", "127.0.0.1:21000",
+                                 until=r"(hearth://\S+)\n")[1]
+        first.operate("event", "query", STREAMS)
+        request = second.start("serve", "--public", "127.0.0.2:21100", "--join", invitation,
+                               "--store", second.data / "store",
+                               until=r"cluster admit '(\S+)'")[1]
+        first.operate("cluster", "admit", request)
+        self.assertRegex(first.operate("event", "query", STREAMS, code=DEGRADED),
+                         "partial.*127.0.0.2: .*--store")
+        first.stop()
+        first.operate("event", "query", STREAMS, code=DEGRADED)
 
     def test_an_empty_store_answers_every_question(self):
         self.assertEqual(self.rows(STREAMS, "--store", self.work), [{"n": 0}])

@@ -72,7 +72,7 @@ class MonitoringTest(unittest.TestCase):
         cluster, prometheus = self.watched_cluster()
         for region in REGIONS:
             folder = cluster.one("super-peer", region)["data"]
-            self.assertEqual(cluster.run("node", "drain", "--data", folder).returncode, 0)
+            self.assertEqual(cluster.run("node", "drain", "--yes", "--data", folder).returncode, 0)
         self.assert_fires(prometheus, "HearthNoSuperPeer")
 
     def test_homes_that_fall_silent_wake_somebody_and_the_end_of_a_stress_test_does_not(self):

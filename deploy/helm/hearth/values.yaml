@@ -31,7 +31,8 @@ store:
   secret: hearth-store
 
 events:
-  retention: 90d
+  # Empty: 90d, or any longer time that a server of this store has had.
+  retention: ""
   flushInterval: 60s
   spoolSize: 1GiB
 

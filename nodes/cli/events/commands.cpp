@@ -4,7 +4,9 @@
 #include "messages/base/outside_text.hpp"
 #include "messages/base/result.hpp"
 #include "nodes/cli/store_lookup.hpp"
+#include "nodes/cluster/admin/service_findings.hpp"
 #include "nodes/cluster/events/event_dump.hpp"
+#include "nodes/cluster/events/retention.hpp"
 #include "nodes/cluster/query/duckdb_query.hpp"
 #include "nodes/common/process/system_clock.hpp"
 #include "nodes/common/support/text/terminal.hpp"
@@ -14,8 +16,10 @@
 #include <CLI/Config.hpp>
 #include <CLI/Formatter.hpp>
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <future>
 #include <memory>
+#include <set>
 #include <unistd.h>
 
 namespace hearth::cli {
@@ -93,6 +97,23 @@ bool report_losses(const FetchedEvents& events) {
   return events.damaged.empty() && events.missing == 0;
 }
 
+/// Returns whether every server of `list` writes to the store.
+bool report_absent_servers(const FetchedEvents& fetched, const seal::NodeList& list) {
+  std::set<std::string> hosts;
+  for (const auto& node : list.nodes) {
+    if (!fetched.servers.contains(events::server_name(node.id()))) {
+      hosts.insert(host_of(node, list));
+    }
+  }
+  if (!hosts.empty()) {
+    warn_of(
+        fmt::format("the result is partial, because this store lacks the events of {}: give every "
+                    "server the same --store, or wait a minute if one has just started",
+                    fmt::join(hosts, ", ")));
+  }
+  return hosts.empty();
+}
+
 Result<std::string> result_of(const DuckDbQuery& query, const QueryFlags& flags) {
   if (flags.json) {
     const auto json = query_json(query);
@@ -124,7 +145,8 @@ Result<ExitCode> query_store(store::ObjectStore& store, DuckDbQuery query, const
   query.events = fetched;
   HEARTH_TRY_VALUE(text, result_of(query, flags));
   fmt::print("{}", text);
-  return report_losses(query.events) ? ExitCode::ok : ExitCode::degraded;
+  const bool has_all_servers = report_absent_servers(fetched, servers_behind(store, flags.data));
+  return report_losses(query.events) && has_all_servers ? ExitCode::ok : ExitCode::degraded;
 }
 
 Result<ExitCode> run_query(const QueryFlags& flags) {

@@ -110,6 +110,8 @@ Result<void> run_change(const ChangeFlags& flags) {
   change.edges.may_ask = may_ask;
   if (may_ask && ::isatty(STDIN_FILENO) != 0 && ::isatty(STDERR_FILENO) != 0) {
     change.confirm = [] { return agrees("Go on? [y/N] "); };
+  } else if (!flags.yes && !change.named.is_stolen) {  // A revocation never waits for a question.
+    change.confirm = [] { return false; };
   }
   const auto nodes = change_servers(directory.value(), change);
   if (!nodes || (change.is_dry_run && !flags.json)) {
@@ -148,7 +150,7 @@ CLI::App* add_change_command(CLI::App& cluster, const char* name, const char* he
       ->excludes(root);
   add_keep_edge_option(*command, change.edges.kept);
   command->add_flag("--dry-run", change.is_dry_run, "Only show what would change");
-  command->add_flag("--yes", flags->yes, "Do not ask");
+  command->add_flag("--yes", flags->yes, "Confirm the change without a question");
   command->add_flag("--json", flags->json, "Print JSON");
   command->callback([flags, &invocation] { report(invocation, run_change(*flags)); });
   return command;

@@ -106,7 +106,9 @@ void add_release_commands(CLI::App& app, Invocation& invocation) {
   command->add_option("--key", flags->order.key, "Name or fingerprint of a gpg key [the only one]");
   command->add_option("--store", flags->store, "A folder or s3://BUCKET/PREFIX [this machine's]");
   command->add_option("--data", flags->data, "Use the store of this `hearth serve` or `hearth up`");
-  command->add_option("--keep", flags->order.versions_kept, "Versions of each package to keep [3]")
+  command
+      ->add_option("--keep", flags->order.versions_kept,
+                   "Versions of each package to keep [3]. Remembered")
       ->check(CLI::Range(1, 100));
   command->add_flag("--replace", flags->order.replaces_repository,
                     "Discard the repository that is there, as after a change of key");

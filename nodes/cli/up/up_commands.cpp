@@ -259,13 +259,13 @@ Result<int> run_up(const UpFlags& flags) {
     return store.error();
   }
   options.value().store = store.value();
+  // Before anything is made: the one port that people know by heart cannot be chosen anew.
+  if (!options.value().subnet && !is_in_use(options.value().data)) {
+    HEARTH_TRY(up::check_free(options.value().http));
+  }
   auto folder = DataFolder::open(options.value().data, "up");
   if (!folder) {
     return folder.error();
-  }
-  // Before anything is made: the one port that people know by heart cannot be chosen anew.
-  if (auto free = up::check_free(options.value().http); !free && !options.value().subnet) {
-    return free.error();
   }
   const auto made = options.value().has_samples
                         ? up::make_sample_library(options.value().media.front())

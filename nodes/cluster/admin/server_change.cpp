@@ -232,7 +232,7 @@ Result<trust::Nodes> change_servers(const LocalDirectory& directory, const Serve
   }
   const bool is_plain = plan.leaving.empty() && trust::without(plan.before, facts.vouched).empty();
   if (signs && !is_plain && !change.confirm()) {
-    return Error{ErrorCode::value_invalid, "nothing was changed"};
+    return Error{ErrorCode::value_invalid, "nothing was changed: --yes confirms this plan"};
   }
   HEARTH_TRY(keep_edges(directory, plan, edges, change.named.is_stolen));
   HEARTH_TRY(Execution{directory, change, facts, plan, signer.value()}.run());

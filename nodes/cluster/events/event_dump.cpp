@@ -16,7 +16,6 @@ namespace {
 
 /// The folder of the dump's socket, in the data folder.
 constexpr const char* socket_folder = "events";
-constexpr std::size_t node_id_digits = 16;
 /// Events that may wait in memory for the disk.
 constexpr std::uint64_t undecided_max = 50'000;
 constexpr std::size_t tallies_max = 256;
@@ -46,8 +45,19 @@ events::SpoolLimits spool_limits_of(const NodeOptions& options) {
 
 events::Source source_of(const NodeProcess& process, const std::string& role) {
   const auto region = process.membership().region;
-  return {to_text(process.identity().id).substr(0, node_id_digits), role,
-          region.empty() ? "unknown" : region};
+  return {events::server_name(process.identity().id), role, region.empty() ? "unknown" : region};
+}
+
+events::Retention retention_of(const NodeProcess& process, const EventOptions& options) {
+  events::Retention retention{options.retention, options.is_retention_chosen};
+  const auto membership = process.membership();
+  for (const auto& node : membership.nodes.nodes) {
+    retention.listed.push_back(events::server_name(node.id()));
+    if (node.id() == process.identity().id) {
+      retention.self = retention.listed.back();
+    }
+  }
+  return retention;
 }
 
 /// Only the stable names of a log line: its message and other fields may hold anything.
@@ -98,12 +108,10 @@ EventDump::EventDump(NodeProcess& process, const NodeOptions& options, const std
       source_(source_of(process, role)),
       limits_(spool_limits_of(options)),
       location_(options.store->location()),
-      uploader_(options.store,
-                {[this](const Result<void>& outcome) { on_put_ended(outcome); },
-                 [this, retention = options.events.retention] {
-                   return clock_.trusted() ? std::optional(events::day_of(clock_.now() - retention))
-                                           : std::nullopt;
-                 }}) {}
+      uploader_(
+          options.store, retention_of(process, options.events),
+          {[this](const Result<void>& outcome) { on_put_ended(outcome); },
+           [this] { return clock_.trusted() ? std::optional(clock_.now()) : std::nullopt; }}) {}
 
 EventDump::~EventDump() {
   logs::listen({});

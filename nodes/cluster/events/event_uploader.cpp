@@ -1,10 +1,12 @@
 #include "nodes/cluster/events/event_uploader.hpp"
 
+#include "actors/events/event_line.hpp"
 #include "actors/events/event_object.hpp"
 #include "nodes/common/support/monitoring/logging.hpp"
 #include "nodes/common/support/text/gzip.hpp"
 
 #include <chrono>
+#include <tuple>
 #include <utility>
 
 namespace hearth::events {
@@ -46,8 +48,10 @@ Result<std::size_t> remove_expired(store::ObjectStore& store, const std::string&
   return removed;
 }
 
-EventUploader::EventUploader(std::shared_ptr<store::ObjectStore> store, Ports ports)
+EventUploader::EventUploader(std::shared_ptr<store::ObjectStore> store, Retention retention,
+                             Ports ports)
     : store_(std::move(store)),
+      retention_(std::move(retention)),
       ports_(std::move(ports)),
       thread_([this](const std::stop_token& stop) { run(stop); }) {}
 
@@ -77,10 +81,12 @@ void EventUploader::run(const std::stop_token& stop) {
       if (stop.stop_requested()) {
         return;
       }
-      ports_.put_ended(stored);
       if (stored && !expiry_due) {
+        // A server that stops after this put has left its note. Each round tries again.
+        std::ignore = retention_.note_in(*store_, call);
         expiry_due = Clock::now();
       }
+      ports_.put_ended(stored);
     }
     if (expiry_due && Clock::now() >= *expiry_due) {
       const auto pause = expire(call);
@@ -89,12 +95,18 @@ void EventUploader::run(const std::stop_token& stop) {
   }
 }
 
-Millis EventUploader::expire(const store::Call& call) const {
-  const auto first_day = ports_.first_day();
-  if (!first_day) {
-    return expiry_period;
+Result<std::size_t> EventUploader::remove_some(const store::Call& call) const {
+  HEARTH_TRY_VALUE(notes, retention_.note_in(*store_, call));
+  const auto now = ports_.now();
+  const auto kept = now ? retention_.in_force(notes, *now) : std::nullopt;
+  if (!now || !kept) {
+    return std::size_t{0};
   }
-  const auto removed = remove_expired(*store_, *first_day, removals_per_round, call);
+  return remove_expired(*store_, day_of(*now - *kept), removals_per_round, call);
+}
+
+Millis EventUploader::expire(const store::Call& call) const {
+  const auto removed = remove_some(call);
   if (!removed && !call.stop.stop_requested()) {
     logs::warning("events.not_expired", "old events stay in the store for another hour",
                   {{"why", removed.error().detail}});

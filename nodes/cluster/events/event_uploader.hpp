@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/events/spool_machine.hpp"
+#include "nodes/cluster/events/retention.hpp"
 #include "nodes/common/store/object_store.hpp"
 
 #include <condition_variable>
@@ -29,11 +30,11 @@ class EventUploader final {
   /// Both are called on the uploader's thread.
   struct Ports {
     std::function<void(const Result<void>&)> put_ended;
-    /// The first day that is kept; nothing if the clock cannot be trusted.
-    std::function<std::optional<std::string>()> first_day;
+    /// Nothing if the clock cannot be trusted.
+    std::function<std::optional<WallTime>()> now;
   };
 
-  EventUploader(std::shared_ptr<store::ObjectStore> store, Ports ports);
+  EventUploader(std::shared_ptr<store::ObjectStore> store, Retention retention, Ports ports);
 
   /// Any thread; returns at once. Precondition: the put before has ended.
   void put(PutObject object);
@@ -44,8 +45,11 @@ class EventUploader final {
   void run(const std::stop_token& stop);
   /// Returns the pause until the next round.
   Millis expire(const store::Call& call) const;
+  /// Returns how many objects it has removed.
+  [[nodiscard]] Result<std::size_t> remove_some(const store::Call& call) const;
 
   std::shared_ptr<store::ObjectStore> store_;
+  Retention retention_;
   Ports ports_;
   std::mutex mutex_;
   std::condition_variable_any changed_;

@@ -5,6 +5,7 @@
 #include "nodes/common/support/files/files.hpp"
 
 #include <algorithm>
+#include <charconv>
 #include <fmt/format.h>
 #include <fnmatch.h>
 #include <map>
@@ -18,6 +19,9 @@ namespace fs = std::filesystem;
 using Packages = std::vector<site::Package>;
 
 const store::Call upload_call{Millis{600'000}};
+/// This object remembers `versions_kept`.
+constexpr const char* versions_kept_key = "retention/versions";
+constexpr std::size_t versions_kept_default = 3;
 
 std::string object_of(const std::string& path) {
   return std::string(site::apt_prefix) + path;
@@ -72,7 +76,12 @@ class AptPublisher {
     HEARTH_TRY(choose_key());
     HEARTH_TRY(index_new_packages());
     HEARTH_TRY_VALUE(before, published_before());
-    HEARTH_TRY_VALUE(all, merged_with(before));
+    HEARTH_TRY_VALUE(limit, versions_to_keep(before));
+    HEARTH_TRY_VALUE(all, merged_with(before, limit));
+    if (order_.versions_kept != 0) {
+      const auto text = std::to_string(limit);
+      HEARTH_TRY(store_.put(versions_kept_key, Bytes(text.begin(), text.end()), {}));
+    }
     HEARTH_TRY(upload(all));
     remove_unlisted(all, before);
     result_.packages = all.size();
@@ -209,7 +218,27 @@ class AptPublisher {
     return text.empty() ? Error{ErrorCode::object_damaged, {}} : site::parse_packages(text);
   }
 
-  Result<Packages> merged_with(const Packages& before) const {
+  /// Only the operator lowers the number: neither what was chosen nor what is there shrinks by
+  /// itself.
+  Result<std::size_t> versions_to_keep(const Packages& before) const {
+    if (order_.versions_kept != 0) {
+      return order_.versions_kept;
+    }
+    std::size_t limit = 0;
+    if (const auto noted = store_.get(versions_kept_key, 16, {})) {
+      const std::string text(noted.value().begin(), noted.value().end());
+      std::from_chars(text.data(), text.data() + text.size(), limit);
+    } else if (noted.error().code != ErrorCode::not_found) {
+      return noted.error();
+    }
+    std::map<std::string, std::size_t> versions;
+    for (const auto& package : before) {
+      limit = std::max(limit, ++versions[package.name + ":" + package.architecture]);
+    }
+    return std::max(limit, versions_kept_default);
+  }
+
+  Result<Packages> merged_with(const Packages& before, std::size_t versions_kept) const {
     auto candidates = result_.added;
     candidates.insert(candidates.end(), before.begin(), before.end());
     Packages kept;
@@ -222,7 +251,7 @@ class AptPublisher {
                      fmt::format("{} {} exists with other contents: give it a higher version",
                                  package.name, package.version)};
       }
-      if (is_new && versions.size() <= order_.versions_kept) {
+      if (is_new && versions.size() <= versions_kept) {
         kept.push_back(package);
       }
     }

@@ -11,7 +11,7 @@ namespace hearth::cli {
 struct PublishOrder {
   std::vector<std::string> packages;  ///< .deb files, or folders of them.
   std::string key;                    ///< Of gpg. Empty: the only secret key that it has.
-  std::size_t versions_kept = 3;      ///< Of each package.
+  std::size_t versions_kept = 0;      ///< Of each package. 0: as before, and at least three.
   bool replaces_repository = false;   ///< What the store has is neither trusted nor kept.
 };
 

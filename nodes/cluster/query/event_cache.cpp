@@ -1,6 +1,7 @@
 #include "nodes/cluster/query/event_cache.hpp"
 
 #include "actors/events/event_object.hpp"
+#include "nodes/cluster/events/retention.hpp"
 #include "nodes/common/support/files/files.hpp"
 #include "nodes/common/support/text/gzip.hpp"
 
@@ -11,6 +12,7 @@
 #include <fstream>
 #include <set>
 #include <thread>
+#include <utility>
 
 namespace hearth::cli {
 
@@ -83,6 +85,12 @@ Result<FetchedEvents> EventCache::fetch(const std::string& first_day,
   }
   auto& objects = listed.value();
   prune(objects);
+  HEARTH_TRY_VALUE(notes, events::read_store_notes(store_, {}));
+  for (const auto& object : objects) {
+    if (const auto name = events::name_in(object.key)) {
+      notes.servers.insert(name->node);
+    }
+  }
   std::erase_if(objects,
                 [from = prefix + first_day](const auto& object) { return object.key < from; });
 
@@ -106,7 +114,7 @@ Result<FetchedEvents> EventCache::fetch(const std::string& first_day,
   }
 
   const auto coverage = coverage_in(objects);
-  FetchedEvents fetched{0, coverage.has_overlap, {}, coverage.missing};
+  FetchedEvents fetched{0, coverage.has_overlap, {}, coverage.missing, std::move(notes.servers)};
   for (std::size_t i = 0; i < objects.size(); ++i) {
     if (outcomes[i]) {
       ++fetched.objects;

@@ -5,6 +5,7 @@
 
 #include <cstdint>
 #include <filesystem>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -16,6 +17,7 @@ struct FetchedEvents {
   bool has_overlap = false;
   std::vector<std::string> damaged = {};  ///< Each a key and what is wrong with it.
   std::uint64_t missing = 0;              ///< See `events::Coverage`.
+  std::set<std::string> servers = {};     ///< That have written to the store, on any day.
 };
 
 /// EventCache keeps copies of a store's event objects between queries. Each query links the files

@@ -50,7 +50,8 @@ Result<EventOptions> event_options(const Settings& settings) {
                          "write a size of at least 1 kB, such as 500MB or 4GiB");
   }
   return EventOptions{retention.value(), interval.value(), *bytes,
-                      settings.origin("events.flush_interval") != "default"};
+                      settings.origin("events.flush_interval") != "default",
+                      settings.origin("events.retention") != "default"};
 }
 
 }  // namespace hearth::cli

@@ -88,6 +88,8 @@ ServiceFiles::ServiceFiles(const NodeId& self, std::filesystem::path data, std::
   });
   if (!store_.empty()) {
     store_watcher_ = repeating_twice_a_second([this] { follow_store(); });
+    store_copier_ = std::jthread(
+        [this](const std::stop_token& stop) { carry_over_own_store(store_, self_, data_, stop); });
   }
 }
 

@@ -45,6 +45,7 @@ class ServiceFiles {
   std::map<std::string, unsigned> looks_by_finding_;
   std::jthread saver_;
   std::jthread store_watcher_;  ///< A store that hangs must not hold up the record.
+  std::jthread store_copier_;
 };
 
 }  // namespace hearth::cli

@@ -5,7 +5,10 @@
 #include "nodes/cluster/admin/server_files.hpp"
 #include "nodes/common/store/open_store.hpp"
 #include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/monitoring/logging.hpp"
 
+#include <algorithm>
+#include <condition_variable>
 #include <mutex>
 #include <system_error>
 #include <utility>
@@ -29,6 +32,38 @@ void give_store_id(const fs::path& folder) {
     }
     fs::remove(draft, error);
   }
+}
+
+/// A damaged object is left behind.
+Result<void> copy_if_missing(const std::string& key, std::size_t size, store::ObjectStore& from,
+                             store::ObjectStore& to, const store::Call& call) {
+  const auto present = to.peek(key, 1, call);
+  if (present) {
+    return {};
+  }
+  if (present.error().code != ErrorCode::not_found) {
+    return present.error();
+  }
+  const auto bytes = from.get(key, size, call);
+  if (!bytes) {
+    return bytes.error().code == ErrorCode::object_damaged ? Result<void>() : bytes.error();
+  }
+  HEARTH_TRY(to.put(key, bytes.value(), call));
+  return {};
+}
+
+Result<void> copy_missing_objects(const fs::path& folder, const std::string& location,
+                                  const std::stop_token& stop) {
+  const store::Call call{Millis{600'000}, stop};  // A package may have 256 MiB.
+  HEARTH_TRY_VALUE(from, store::open_store(folder.string()));
+  HEARTH_TRY_VALUE(to, store::open_store(location));
+  HEARTH_TRY_VALUE(objects, store::list_all(*from, "", call));
+  // Backwards, the retention precedes the events, and the packages precede their signed index.
+  std::ranges::reverse(objects);
+  for (const auto& object : objects) {
+    HEARTH_TRY(copy_if_missing(object.key, object.bytes, *from, *to, call));
+  }
+  return {};
 }
 
 class FollowingStore final : public store::ObjectStore {
@@ -115,6 +150,35 @@ directory::ServiceSetting store_setting_of(const std::string& location, const No
     give_store_id(location);
   }
   return {store_identity(location), location};
+}
+
+void carry_over_own_store(const std::string& location, const NodeId& self, const fs::path& data,
+                          const std::stop_token& stop) {
+  const auto folder = exports::server_above(data).value_or(data) / "store";
+  const auto marker = folder / ".copied";
+  const auto target = store_setting_of(location, self, data);
+  if (std::error_code ignored; target.is_default) {
+    fs::remove(marker, ignored);  // The folder gets new objects again.
+    return;
+  }
+  const auto copied_to = read_file(marker, directory::setting_text_bytes_max);
+  if (!is_there(folder) || (copied_to && copied_to.value() == target.value)) {
+    return;
+  }
+  std::mutex mutex;
+  std::unique_lock lock(mutex);
+  for (std::condition_variable_any stopped; !stop.stop_requested();) {
+    const auto copied = copy_missing_objects(folder, location, stop);
+    if (copied) {
+      logs::info("store.copied", "the store has all that this server's own folder holds");
+      // Without the marker, the next start only compares the two again.
+      static_cast<void>(write_file(marker, store_setting_of(location, self, data).value, 0644));
+      return;
+    }
+    logs::warning("store.not_copied", "the store still lacks objects of this server's own folder",
+                  {{"why", copied.error().detail}});
+    stopped.wait_for(lock, stop, Millis{60'000}, [] { return false; });
+  }
 }
 
 std::shared_ptr<store::ObjectStore> following_service(std::shared_ptr<store::ObjectStore> own,

@@ -7,6 +7,7 @@
 
 #include <filesystem>
 #include <memory>
+#include <stop_token>
 #include <string>
 
 namespace hearth::cli {
@@ -24,6 +25,11 @@ inline constexpr const char* service_store_file = "service_store";
 [[nodiscard]] directory::ServiceSetting store_setting_of(const std::string& location,
                                                          const NodeId& self,
                                                          const std::filesystem::path& data);
+
+/// Copies what the default folder of the directory `self` holds into the store at `location`, once
+/// for each store. It replaces and removes nothing, and tries again until it is done or stopped.
+void carry_over_own_store(const std::string& location, const NodeId& self,
+                          const std::filesystem::path& data, const std::stop_token& stop);
 
 /// A store that passes each call to `own`, or to the one that `service_store_file` names. `data` is
 /// the folder of the directory, or of another role of the same `hearth serve`.

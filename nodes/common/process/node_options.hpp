@@ -23,7 +23,8 @@ struct EventOptions {
   Millis retention{0};
   Millis flush_interval{0};
   std::uint64_t spool_bytes = 0;
-  bool is_interval_chosen = false;  ///< By the operator, so it holds however busy the server is.
+  bool is_interval_chosen = false;   ///< By the operator, so it holds however busy the server is.
+  bool is_retention_chosen = false;  ///< By the operator, so it holds whatever other servers keep.
 };
 
 /// What every role is started with.

@@ -40,7 +40,8 @@ class AgreementTest(unittest.TestCase):
             if index == 0:
                 self.invitation = server.start(*words, until=r"(hearth://\S+)\n")[1]
             else:
-                request = server.start(*words, "--join", self.invitation,
+                own = () if "--store" in flags else ("--store", server.data / "store")
+                request = server.start(*words, *own, "--join", self.invitation,
                                        until=r"cluster admit '(\S+)'")[1]
                 self.servers[0].operate("cluster", "admit", request)
 

@@ -84,7 +84,7 @@ class SuperPeerTest(edge_test.EdgeTest):
         with self.only_the_first_super_peer():
             idle = idle_connection(self, self.cluster.edge, self.browser)
             download = self.download(version)
-        drained = in_background(lambda: self.node("drain", "--within", "86400", "--wait"))
+        drained = in_background(lambda: self.node("drain", "--within", "86400", "--wait", "--yes"))
         download.trickle_until("the idle connection's end", lambda: has_ended(idle))
         download.trickle_until("the home to leave only its download", lambda: (
             self.node("status")["relay"].items() >= {"homes": 0, "streams": 1}.items()))
@@ -104,7 +104,7 @@ class SuperPeerTest(edge_test.EdgeTest):
     def test_a_home_without_another_super_peer_is_cut_when_the_time_is_over(self):
         with self.only_the_first_super_peer():
             download = self.download("--http2")
-            self.node("drain", "--within", "86400")
+            self.node("drain", "--within", "86400", "--yes")
             self.assertTrue(self.plays(self.film_url()))
             drained = self.node("drain", "--within", "1", "--wait")
             self.assertTrue(drained["empty"] and drained["cut"] >= 1, drained)

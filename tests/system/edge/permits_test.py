@@ -52,9 +52,10 @@ class RetiredSignerTest(unittest.TestCase):
                                       "homes.example.net", "--edge-listen",
                                       f"127.0.0.1:{free_port()}", until=r"hearth://\S+")[0]
         request = self.second.start("serve", "--public", "127.0.0.1:21020", "--join", invitation,
+                                    "--store", self.second.data / "store",
                                     until=r"cluster admit '(\S+)'")[1]
         self.first.operate("cluster", "admit", request)
-        self.retire = ("cluster", "retire", "127.0.0.1:21000", "--root",
+        self.retire = ("cluster", "retire", "127.0.0.1:21000", "--yes", "--root",
                        self.first.data / "root-1.key", "--data", self.second.data)
 
     def machine(self, name, kind=Machine):
@@ -119,9 +120,10 @@ class RetiredSignerTest(unittest.TestCase):
         keyboard, terminal = pty.openpty()
         self.addCleanup(os.close, keyboard)
         self.addCleanup(os.close, terminal)
-        os.write(keyboard, b"y\n\n")
-        subprocess.run([PROGRAM, *self.retire], env=self.second.environment, stdin=terminal,
-                       capture_output=True, timeout=PATIENCE, check=True)
+        os.write(keyboard, b"y\n\ny\n")
+        subprocess.run([PROGRAM, *(word for word in self.retire if word != "--yes")],
+                       env=self.second.environment, stdin=terminal, stdout=terminal,
+                       stderr=terminal, timeout=PATIENCE, check=True)
         self.assertIn(edges[1].id, self.check(DEGRADED))
         self.assertEqual(self.permits(), {edges[0].id: "valid", edges[1].id: "refused"})
 

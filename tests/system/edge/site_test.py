@@ -134,6 +134,12 @@ class SiteTest(unittest.TestCase):
         self.assertEqual(self.publish(large, "--keep", "1")["packages"], 1)
         self.assertFalse((self.store.parent / first[1:]).exists())
 
+    def test_a_later_publication_keeps_as_many_versions_as_were_chosen(self):
+        self.publish(self.package("1"), "--replace", "--keep", "4")
+        kept = [self.publish(self.package(version))["packages"] for version in "2345"]
+        self.assertEqual(kept, [2, 3, 4, 4])
+        self.assertEqual(self.publish(self.package("6"), "--keep", "3")["packages"], 3)
+
     def test_mistakes_change_nothing(self):
         self.publish(self.package("2.0"), "--replace")
         before = (self.store / "InRelease").read_bytes()

@@ -111,7 +111,7 @@ class DoctorTest(unittest.TestCase):
 
     def break_super_peer(self):
         server, home = self.server, self.home
-        server.operate("node", "drain", "--within", "0")
+        server.operate("node", "drain", "--within", "0", "--yes")
         self.assert_broken(home, "home", "draining")
         server.run("doctor", code=DEGRADED)
         server.operate("node", "undrain")

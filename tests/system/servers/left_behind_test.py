@@ -27,8 +27,9 @@ class LeftBehindTest(RootSite):
     def add(self, name, address, *flags):
         server = self.machine(name)
         server.request = server.start("serve", "--public", address, "--join", self.invitation,
-                                      *flags, until=r"cluster admit '(\S+)' --root").group(1)
-        self.signed("admit", server.request)
+                                      "--store", server.data / "store", *flags,
+                                      until=r"cluster admit '(\S+)' --root").group(1)
+        self.signed("admit", server.request, "--yes")
         server.said("Hearth serves")
         return server
 
@@ -84,7 +85,7 @@ class LeftBehindTest(RootSite):
         second = self.add("second", SECOND, "--domain", "homes.localhost", "--edge-port", "21443")
         wait_for("its edge", lambda: any(each["role"] == "edge" and each["up"]
                                          for each in self.servers_on_the_page()), pause=0.5)
-        self.signed("retire", SECOND)
+        self.signed("retire", SECOND, "--yes")
         wait_for("a closed port", lambda: not accepts(21443), pause=0.2)
         wait_for("a page with only the server that stays",
                  lambda: [each["up"] for each in self.servers_on_the_page()] == [True, True])
@@ -92,7 +93,7 @@ class LeftBehindTest(RootSite):
         wait_for("an open port", lambda: accepts(21443), pause=0.2)
 
         # Its folder is merely behind, so it may ask again.
-        self.signed("retire", SECOND)
+        self.signed("retire", SECOND, "--yes")
         second.stop()
         self.sign_up("ann")
         second.start("serve", "--public", SECOND, "--join", self.invitation, until="cluster admit")

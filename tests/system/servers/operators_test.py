@@ -85,9 +85,10 @@ class Service:
         """Runs `command` while `new` is started again and again, as its unit would do."""
         data = command[command.index("--data") + 1]
         before = self.json("nodes", data)["serial"]
-        with subprocess.Popen([PROGRAM, "cluster", *map(str, command)], env=self.site.environment,
-                              stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
-                              stderr=subprocess.STDOUT, text=True) as running:
+        with subprocess.Popen([PROGRAM, "cluster", *map(str, command), "--yes"],
+                              env=self.site.environment, stdin=subprocess.DEVNULL,
+                              stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
+                              text=True) as running:
             deadline = time.monotonic() + 2 * PATIENCE
             while running.poll() is None and time.monotonic() < deadline:
                 time.sleep(0.2)
@@ -277,7 +278,7 @@ class OperatorsTest(unittest.TestCase):
     def test_the_signer_names_a_clock_that_is_behind_and_its_signature_still_fits(self):
         service = Service(self, "--delegate")
         (at, old, _), site = service.voters, service.site
-        retire = ["cluster", "retire", old.id(), "--data", at.data, "--offline",
+        retire = ["cluster", "retire", old.id(), "--yes", "--data", at.data, "--offline",
                   at.place / "request"]
         site.run(*retire, code=TRY_AGAIN)
         clocks, right = Clocks(site.work), site.environment

@@ -110,6 +110,7 @@ class ServeTest(unittest.TestCase):
     def add_server(self, name, address, admitter, *flags):
         server = self.machine(name)
         request = server.start("serve", "--public", address, "--join", self.invitation,
+                               "--store", server.data / "store",
                                until=r"cluster admit '(\S+)'").group(1)
         self.assertIn("mistyped", admitter.operate("cluster", "admit", request[:-1], code=USAGE))
         for _ in range(2):
@@ -293,11 +294,12 @@ class ServeTest(unittest.TestCase):
         second.stop()
         second.start("serve", "--join", self.invitation, until=replaced[-32:])
         root = shutil.move(self.server.data / "root-2.key", self.work)
-        self.add_server("third", "127.0.0.1:21200", second, "--root", root)
+        self.add_server("third", "127.0.0.1:21200", second, "--root", root, "--yes")
         self.server.stop()
         self.assertIn("--root", second.operate("cluster", "retire", "localhost:21000",
                                                code=NOT_FOUND))
-        left = second.operate("cluster", "retire", "localhost:21000", "--root", root, "--json")
+        left = second.operate("cluster", "retire", "localhost:21000", "--root", root, "--yes",
+                              "--json")
         self.assertEqual(json.loads(left)["servers"], ["localhost:21100", "127.0.0.1:21200"])
 
         # The commands of the home PC last ran when the lost server was the only one.
@@ -305,7 +307,7 @@ class ServeTest(unittest.TestCase):
 
         # The laptop knows no key of any server now, only an address that answers again.
         self.invitation = second.operate("invite")
-        self.add_server("fourth", "localhost:21000", second, "--root", root)
+        self.add_server("fourth", "localhost:21000", second, "--root", root, "--yes")
         laptop.start("gateway", until="node_list.taken")
         self.assert_plays(laptop)
 

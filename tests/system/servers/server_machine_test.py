@@ -97,7 +97,8 @@ class ServerMachineTest(unittest.TestCase):
         second = self.machine("second")
         request = second.start("serve", "--public", "unknown.example.org:21000", "--join",
                                self.server.operate("invite"), "--domain", "example.net",
-                               "--edge-listen", 21443, until=r"cluster admit '(\S+)'")[1]
+                               "--edge-listen", 21443, "--store", second.data / "store",
+                               until=r"cluster admit '(\S+)'")[1]
         self.server.operate("cluster", "admit", request)
         printed = second.said(r"(?s)Hearth serves.*https on")[0]
         self.assertNotIn("127.0.1.1", printed)

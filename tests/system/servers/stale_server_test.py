@@ -15,6 +15,7 @@ class StaleServerTest(RootSite):
     def add(self, name, address, *flags):
         server = self.machine(name)
         request = server.start("serve", "--public", address, "--join", self.invitation,
+                               "--store", server.data / "store",
                                until=r"cluster admit '(\S+)'").group(1)
         self.server.operate("cluster", "admit", request, "--root", self.work / "root-1.key", *flags)
         server.said("Hearth serves")
@@ -53,7 +54,7 @@ class StaleServerTest(RootSite):
         shutil.copy(thief.folder / "node_list", self.server.data / "directory/node_list_newest")
         self.server.start("serve", until="Hearth serves")
         self.server.operate("invite")
-        self.add("second", "127.0.0.2:21100")
+        self.add("second", "127.0.0.2:21100", "--yes")
         said = self.replace("root-1.key", "root-2.key", "3.key", "--yes", code=CONFLICT)
         self.assertIn("127.0.0.9:21500 was never signed from this folder", said)
         self.assertNotIn("127.0.0.2", said)

@@ -42,7 +42,9 @@ node_list = "/etc/hearth-cluster/node_list"
 level = {{ toJson $all.logLevel }}
 
 [events]
-retention = {{ toJson $all.events.retention }}
+{{- with $all.events.retention }}
+retention = {{ toJson . }}
+{{- end }}
 flush_interval = {{ toJson $all.events.flushInterval }}
 spool_size = {{ toJson $all.events.spoolSize }}
 {{- with $all.store.location }}

@@ -1,0 +1,243 @@
+"""What an operator who has read no warning cannot lose by starting, adding or changing a server."""
+
+import datetime
+import json
+import os
+import pathlib
+import shutil
+import socket
+import subprocess
+import sys
+import tempfile
+import unittest
+from concurrent.futures import ThreadPoolExecutor
+
+from cluster import ALBUM, wait_for
+from servers.serve_test import CONFLICT, OK, USAGE, Machine
+
+FIRST, SECOND = "127.0.0.1:21000", "127.0.0.2:21100"
+PROMPT_EVENTS = {"HEARTH_EVENTS__FLUSH_INTERVAL": "1s"}
+
+DRILL = """
+drill = "no-objectives"
+says = "The only relay dies."
+tolerance = "beyond"
+topology = { regions = ["eu"], super_peers_per_region = 1, homes = 1, clients = 1 }
+workload = { browse_per_s = 2 }
+steady_state = [{ probe = "browse.success_ratio", at_least = 0.99 }]
+method = [{ at = "10s", fault = "process.kill", role = "super-peer" }]
+verify = { converge_within = "%s" }
+"""
+
+
+def contents(folder):
+    return {path: path.is_file() and hash(path.read_bytes()) for path in folder.rglob("*")}
+
+
+class Site(unittest.TestCase):
+    def setUp(self):
+        self.work = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory(prefix="hearth-")))
+        self.store = self.work / "store"
+        self.first, self.second = self.machine("first"), self.machine("second")
+
+    def machine(self, name):
+        machine = Machine(self.work / name)
+        machine.environment.update(PROMPT_EVENTS)
+        self.addCleanup(machine.stop)
+        return machine
+
+    def found(self, *flags):
+        self.invitation = self.first.start("serve", "--public", FIRST, *flags,
+                                           until=r"(hearth://\S+)\n")[1]
+
+    def add_second(self, store):
+        request = self.second.start("serve", "--public", SECOND, "--join", self.invitation,
+                                    "--store", store, until=r"cluster admit '(\S+)'")[1]
+        self.first.operate("cluster", "admit", request)
+        self.second.said("Hearth serves")
+
+
+class RetentionTest(Site):
+    def plant(self, days):
+        day = datetime.datetime.now(datetime.UTC).date() - datetime.timedelta(days)
+        path = self.store / f"events/day={day}/region=eu/{'0' * 16}-1-1-1-{'0' * 32}.ndjson.gz"
+        path.parent.mkdir(parents=True, exist_ok=True)
+        path.write_bytes(b"old")
+        return path
+
+    def assert_keeps(self, server, kept_days, expired_days):
+        """A server removes what has expired soon after its start."""
+        server.stop()
+        kept, expired = self.plant(kept_days), self.plant(expired_days)
+        server.start("serve", until="Hearth serves")
+        wait_for("the expiry", lambda: not expired.exists())
+        server.stop()
+        self.assertTrue(kept.exists())
+
+    def test_the_default_is_90_days(self):
+        self.found("--store", self.store)
+        self.assert_keeps(self.first, 88, 92)
+
+    def test_a_second_server_keeps_what_the_first_was_told_to_keep(self):
+        self.first.environment["HEARTH_EVENTS__RETENTION"] = "365d"
+        self.found("--store", self.store)
+        kept = self.plant(200)
+        self.add_second(self.store)
+        self.first.stop()
+        self.assert_keeps(self.second, 363, 367)
+        self.assertTrue(kept.exists())
+
+    def test_only_a_setting_shortens_the_time(self):
+        self.first.environment["HEARTH_EVENTS__RETENTION"] = "365d"
+        self.found("--store", self.store)
+        del self.first.environment["HEARTH_EVENTS__RETENTION"]
+        self.assert_keeps(self.first, 363, 367)
+        self.first.environment["HEARTH_EVENTS__RETENTION"] = "30d"
+        self.assert_keeps(self.first, 28, 32)
+
+    def test_the_default_waits_for_a_server_that_has_not_said_what_it_keeps(self):
+        self.first.environment.update(HEARTH_EVENTS__RETENTION="365d",
+                                      HEARTH_EVENTS__FLUSH_INTERVAL="1h")
+        self.found("--store", self.store)
+        kept = self.plant(200)
+        self.add_second(self.store)
+        wait_for("an upload of both its roles",
+                 lambda: len(set(self.store.glob("events/*/*/*.gz")) - {kept}) >= 2)
+        self.second.stop()
+        self.assertTrue(kept.exists())
+
+
+class StoreTest(Site):
+    def test_a_server_does_not_join_without_a_store(self):
+        self.found()
+        self.assertIn("--store", self.second.operate("serve", "--public", SECOND, "--join",
+                                                     self.invitation, code=USAGE))
+        self.assertFalse(self.second.data.exists())
+
+    def test_servers_with_a_store_each_start_again_without_flags(self):
+        self.found()
+        self.add_second(self.second.data / "store")
+        self.second.stop()
+        self.second.start("serve", until="Hearth serves")
+
+    def test_what_a_server_has_stored_follows_it_into_a_shared_store(self):
+        self.found()
+        self.first.stop()
+        own = self.first.data / "store"
+        stored = {path.relative_to(own): path.read_bytes() for path in own.glob("events/*/*/*")}
+        self.assertTrue(stored)
+        self.first.start("serve", "--store", self.store, until="store.copied")
+        self.assertEqual({key: (self.store / key).read_bytes() for key in stored}, stored)
+
+
+class ScriptTest(Site):
+    def is_drained(self, server):
+        return '"draining":true' in server.attempt(
+            "node", "status", "--json", "--data", server.data).stdout.replace(" ", "")
+
+    def test_the_last_super_peer_drains_only_with_yes(self):
+        self.found()
+        for flags in ([], ["--json"], ["--wait"]):
+            self.assertIn("--yes", self.first.operate("node", "drain", *flags, code=USAGE))
+        self.assertFalse(self.is_drained(self.first))
+        self.first.operate("node", "drain", "--yes")
+        self.assertTrue(self.is_drained(self.first))
+
+    def test_draining_all_servers_at_once_leaves_one(self):
+        self.found("--store", self.store)
+        self.add_second(self.store)
+        servers = (self.first, self.second)
+        for _ in range(3):
+            with ThreadPoolExecutor() as pool:
+                drains = pool.map(lambda each: each.attempt("node", "drain"), servers)
+            codes = [each.returncode for each in drains]
+            self.assertIn(USAGE, codes)
+            self.assertEqual([self.is_drained(each) for each in servers],
+                             [code == OK for code in codes])
+            for each in servers:
+                each.operate("node", "undrain")
+        self.second.operate("node", "drain", "--wait")
+
+    def test_a_server_is_retired_only_with_yes(self):
+        self.found("--store", self.store)
+        self.add_second(self.store)
+        for flags in ([], ["--json"]):
+            self.assertIn("--yes",
+                          self.first.operate("cluster", "retire", SECOND, *flags, code=USAGE))
+        self.assertIn("127.0.0.2", self.first.run("cluster", "nodes"))
+        left = self.first.operate("cluster", "retire", SECOND, "--yes", "--json")
+        self.assertEqual(json.loads(left)["servers"], [FIRST])
+
+
+class RefusedStartTest(Site):
+    def assert_refused(self, machine, *arguments, code):
+        before = machine.data.exists() and contents(machine.data)
+        machine.operate(*arguments, code=code)
+        self.assertEqual(machine.data.exists() and contents(machine.data), before, arguments)
+
+    def test_a_server_that_cannot_have_its_ports_is_not_founded(self):
+        for port in (21000, 21002, 21010):
+            with socket.create_server(("127.0.0.1", port)):
+                self.assert_refused(self.first, "serve", "--public", FIRST, code=CONFLICT)
+        self.assert_refused(self.first, "serve", "--public", FIRST, "--store", self.store,
+                            "--join", "hearth://cut", code=USAGE)
+
+    def test_a_server_that_cannot_have_its_new_ports_keeps_its_node_list(self):
+        self.found()
+        self.first.stop()
+        with socket.create_server(("127.0.0.1", 21201)):
+            self.assert_refused(self.first, "serve", "--public", "127.0.0.1:21200", code=CONFLICT)
+
+    def test_a_home_or_gateway_that_cannot_have_its_port_changes_nothing(self):
+        self.found()
+        home, gateway = self.second, self.machine("gateway")
+        home.start("home", "--standalone", "--media", ALBUM, until="node.ready")
+        home.stop()
+        with socket.create_server(("127.0.0.1", 21300)):
+            for flag in ("--http", "--admin"):
+                taken = (flag, "127.0.0.1:21300")
+                self.assert_refused(home, "home", "--media", self.work, *taken, code=CONFLICT)
+                self.assert_refused(gateway, "gateway", "--join", self.invitation, "--account",
+                                    "ann", *taken, code=CONFLICT)
+
+    @unittest.skipUnless("HEARTH_OWN_MOUNTS" in os.environ, "it needs namespaces of its own")
+    def test_the_reserve_stays_whole_on_a_full_disk(self):
+        disk = self.work / "disk"
+        subprocess.run(["mount", "--mkdir", "-t", "tmpfs", "-o", "size=64m", "tmpfs", disk],
+                       check=True)
+        self.addCleanup(subprocess.run, ["umount", "--lazy", disk], check=True)
+        self.addCleanup(self.first.stop)
+        self.first.data = disk / "server"
+        self.found()
+        with open(disk / "filler", "wb") as filler:
+            os.posix_fallocate(filler.fileno(), 0, shutil.disk_usage(disk).free - (1 << 20))
+
+        def refuse(*arguments, code):
+            self.first.operate(*arguments, code=code)
+            self.assertEqual((self.first.data / "reserve").stat().st_size, 8 << 20, arguments)
+
+        refuse("serve", code=CONFLICT)
+        self.first.stop()
+        refuse("serve", "--domain", "not a domain", code=USAGE)
+        refuse("directory", "--cluster", self.first.data / "cluster.toml", code=CONFLICT)
+        with socket.create_server(("127.0.0.1", 21001)):
+            refuse("serve", code=CONFLICT)
+
+
+class DrillTest(Site):
+    def test_a_drill_without_objectives_holds_only_if_its_steady_state_returns(self):
+        def run(ends_after):
+            (self.work / "drill.toml").write_text(DRILL % ends_after)
+            return self.first.attempt("drill", "run", self.work / "drill.toml", "--seeds", "1")
+
+        returns, stays_away = run("30s"), run("1s")  # The rollback takes about 3 s to work.
+        self.assertEqual(returns.returncode, OK, returns.stdout + returns.stderr)
+        self.assertEqual(stays_away.returncode, 1, stays_away.stdout)
+        self.assertIn("steady state never restored", stays_away.stdout)
+
+
+if __name__ == "__main__":
+    if "HEARTH_OWN_MOUNTS" not in os.environ and os.geteuid() == 0:
+        os.environ["HEARTH_OWN_MOUNTS"] = "1"
+        os.execvp("unshare", ["unshare", "--mount", sys.executable, *sys.argv])
+    unittest.main(verbosity=2)
