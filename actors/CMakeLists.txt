@@ -144,7 +144,7 @@ hearth_layer(machines FOLDER actors
     home/lan_admission.hpp home/neighbourhood.hpp home/object_requests.hpp home/reachability.hpp
     home/served_caller.hpp home/stream_sender_machine.hpp home/super_peer_choice.hpp
     home/trust_machine.hpp home/unconfirmed_accounts.hpp home/waiting_questions.hpp
-    home/playlist_links.hpp home/stream_places.hpp
+    home/playlist_links.hpp home/stream_places.hpp library/lists/cleared_plays.hpp
     library/library_machine.hpp library/library_ports.hpp
     library/catalogue/better_copies.hpp library/catalogue/catalogue_log.hpp
     library/catalogue/catalogue_machine.hpp library/catalogue/change_tally.hpp

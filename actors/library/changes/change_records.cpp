@@ -2,6 +2,7 @@
 
 #include "actors/library/changes/history_records.hpp"
 #include "actors/library/changes/inheritance.hpp"
+#include "actors/library/lists/cleared_plays.hpp"
 #include "actors/library/lists/container_files.hpp"
 #include "actors/library/lists/film_marks.hpp"
 #include "actors/library/lists/history_lists.hpp"
@@ -158,6 +159,10 @@ struct RecordWriter {
           (command.is_all || std::ranges::count(command.changes, entry.step.id) != 0)) {
         event.forgotten.push_back(entry.step.id);
       }
+    }
+    if (command.is_all && items.view().tv().is_zero()) {  // See cleared_plays.hpp.
+      const auto at_ms = std::max(event.at_ms, history_cleared_at(items.view().personal()));
+      event.stamps.push_back({MarkAspect::position, view_id(View::history), at_ms, change.id});
     }
     return {};
   }

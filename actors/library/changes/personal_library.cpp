@@ -5,6 +5,7 @@
 #include "actors/library/changes/import_index.hpp"
 #include "actors/library/changes/inheritance.hpp"
 #include "actors/library/indexes/index_image.hpp"
+#include "actors/library/lists/cleared_plays.hpp"
 #include "actors/library/lists/container_files.hpp"
 #include "actors/library/lists/followed_files.hpp"
 #include "actors/library/lists/playlist_lists.hpp"
@@ -312,6 +313,7 @@ void PersonalLibrary::add_to_log(const PersonalChanged& event, const LibraryItem
       edited != before.playlists().end() && change.is<ReplaceEntries, DeletePlaylist>()) {
     relinker_.release(edited->second.items);
   }
+  const auto cleared_at_ms = history_cleared_at(before);
   log_.add(event);
   for (const auto& id : marked) {
     if (log_.of(event.account).marks().contains(id)) {
@@ -327,7 +329,7 @@ void PersonalLibrary::add_to_log(const PersonalChanged& event, const LibraryItem
     WorkBudget budget;
     describe_listed(step, budget);
   }
-  if (moves_marked_playlist) {
+  if (moves_marked_playlist || history_cleared_at(log_.of(event.account)) != cleared_at_ms) {
     step.index.forget_personal(event.account);
   } else {
     step.index.touch_personal(view_for({LibraryScope::all(), event.account}, step.catalogue),

@@ -46,8 +46,9 @@ bool is_queue_left_in_song(const LibraryItems& items) {
 /// The audiobook files that the caller has played, the most recently played first.
 OpenList played_book_files(const LibraryItems& items) {
   auto source = marked_source(items, View::history, Missing::hidden);
-  source.contains = [&items, is_played = source.contains](Ref ref) {
-    return ref.is_entry() && is_played(ref) && items.store().at(ref.slot()).is_audiobook;
+  source.contains = [&items](Ref ref) {  // A book is continued also after a cleared history.
+    return ref.is_entry() && items.index().has(ref) && items.store().at(ref.slot()).is_audiobook &&
+           items.marks(ref).played_at_ms != 0;
   };
   return kept_list(items, "played book files", std::move(source));
 }

@@ -4,6 +4,7 @@
 #include "actors/library/entries/item_id.hpp"
 #include "actors/library/entries/item_trace.hpp"
 #include "actors/library/entries/tag_values.hpp"
+#include "actors/library/lists/cleared_plays.hpp"
 #include "actors/library/lists/library_lists.hpp"
 #include "actors/library/lists/marked_lists.hpp"
 #include "actors/library/lists/music_filter.hpp"
@@ -68,6 +69,8 @@ std::uint16_t picture_stamp_of(const LibraryView& view, const ItemId& picture) {
 Item ItemDescriber::describe(Ref ref) {
   auto item = items_.item(ref);
   item.context.marks = items_.marks(ref);
+  item.context.marks.played_at_ms =
+      shown_play_time(items_.view().personal(), item.context.marks.played_at_ms);
   if (!item.context.marks.is_rated && !with_paths_) {
     item.context.marks.rating = item.details.rating;
   }

@@ -2,6 +2,7 @@
 
 #include "actors/library/entries/film_files.hpp"
 #include "actors/library/entries/list_key.hpp"
+#include "actors/library/lists/cleared_plays.hpp"
 #include "actors/library/lists/film_marks.hpp"
 #include "actors/library/lists/song_choices.hpp"
 
@@ -72,7 +73,15 @@ ListSource marks_source(const LibraryItems& items, View view, Missing missing) {
     return refs;
   };
   const auto contains = [&items, view, missing](Ref ref) {
-    return is_markable(items, ref, view, missing) && mark_rank(view, items.marks(ref)) != 0;
+    if (!is_markable(items, ref, view, missing)) {
+      return false;
+    }
+    auto marks = items.marks(ref);
+    // An export finds resume positions in the history, and they outlast its clearing.
+    if (view == View::history && (missing != Missing::exported || marks.position_ms == 0)) {
+      marks.played_at_ms = shown_play_time(items.view().personal(), marks.played_at_ms);
+    }
+    return mark_rank(view, marks) != 0;
   };
   const auto key_of = [&items, view](Ref ref) {
     return ListKey().time(mark_rank(view, items.marks(ref))).descending().then(items.id(ref));
@@ -112,6 +121,10 @@ ListSource marked_albums_source(const LibraryItems& items, View view) {
     auto marks = items.marks(album);
     if (view == View::played_albums || view == View::most_played_albums) {
       add_plays_of_tracks(items, album.slot(), marks);
+    }
+    if (view == View::played_albums && marks.played_at_ms == 0 &&
+        history_cleared_at(items.view().personal()) != 0) {
+      marks.play_count = 0;
     }
     return marks;
   };
@@ -180,6 +193,7 @@ void add_plays_of_tracks(const LibraryItems& items, Slot album, PersonalMarks& s
       sum.played_at_ms = std::max(sum.played_at_ms, found->second.played_at_ms);
     }
   }
+  sum.played_at_ms = shown_play_time(items.view().personal(), sum.played_at_ms);
 }
 
 }  // namespace hearth::home

@@ -1,6 +1,7 @@
 #include "actors/library/lists/selected_lists.hpp"
 
 #include "actors/library/entries/list_key.hpp"
+#include "actors/library/lists/cleared_plays.hpp"
 #include "actors/library/lists/film_filter.hpp"
 #include "actors/library/lists/film_lists.hpp"
 #include "actors/library/lists/playlist_lists.hpp"
@@ -107,7 +108,10 @@ KeyOf rank_keys(const LibraryItems& items, Rank rank) {
     if (FilmCredits buffer; rank == Rank::rating) {
       return ListKey().number(rating_percent(film_credits_of(items, ref, buffer))).then("");
     }
-    const auto marks = summed_marks(items, ref);
+    auto marks = summed_marks(items, ref);
+    if (marks.position_ms == 0) {  // TV apps order the films to continue by this rank.
+      marks.played_at_ms = shown_play_time(items.view().personal(), marks.played_at_ms);
+    }
     return ListKey().time(rank == Rank::plays ? marks.play_count : marks.played_at_ms).then("");
   };
 }

@@ -3,6 +3,7 @@
 #include "actors/library/entries/list_key.hpp"
 #include "actors/library/entries/music_tags.hpp"
 #include "actors/library/entries/tag_values.hpp"
+#include "actors/library/lists/cleared_plays.hpp"
 #include "actors/library/lists/playlist_lists.hpp"
 #include "actors/library/names/catalogue_order.hpp"
 #include "actors/library/names/text_folding.hpp"
@@ -65,7 +66,9 @@ SmartTotals marked_totals(const PersonalData& personal, const ItemId& id) {
   }
   const auto* stamp =
       found->second.rating == 0 ? nullptr : personal.stamps().find(MarkAspect::rating, id);
-  return {found->second, stamp == nullptr ? 0 : stamp->at_ms};
+  auto marks = found->second;
+  marks.played_at_ms = shown_play_time(personal, marks.played_at_ms);
+  return {marks, stamp == nullptr ? 0 : stamp->at_ms};
 }
 
 void add_file_to(SmartTotals& totals, const StoredEntry& song) {

@@ -2,6 +2,7 @@
 
 #include "actors/library/entries/film_files.hpp"
 #include "actors/library/entries/stream_source.hpp"
+#include "actors/library/lists/cleared_plays.hpp"
 #include "actors/library/names/film_names.hpp"
 #include "actors/library/names/text_folding.hpp"
 #include "actors/library/names/track_labels.hpp"
@@ -149,7 +150,8 @@ Item version_item(const LibraryItems& items, Slot video) {
   const auto& all = items.view().personal().marks();
   if (const auto own = all.find(version.id); own != all.end()) {
     version.context.marks.position_ms = own->second.position_ms;
-    version.context.marks.played_at_ms = own->second.played_at_ms;
+    version.context.marks.played_at_ms =
+        shown_play_time(items.view().personal(), own->second.played_at_ms);
   }
   return version;
 }

@@ -1,5 +1,7 @@
 #include "actors/library/marks/change_stamps.hpp"
 
+#include "messages/home/views.hpp"
+
 #include <range/v3/range/conversion.hpp>
 #include <range/v3/view/map.hpp>
 
@@ -15,7 +17,8 @@ void ChangeStamps::add(const std::vector<ChangeStamp>& stamps) {
     auto newest = all();
     std::ranges::stable_sort(newest, std::greater(), &ChangeStamp::at_ms);
     newest.resize(change_stamps_max / 2);
-    stamps_.clear();
+    // The time of "Clear history" must never be forgotten.
+    std::erase_if(stamps_, [](auto& each) { return each.first.second != view_id(View::history); });
     add(newest);
   }
 }

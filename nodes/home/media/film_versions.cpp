@@ -17,9 +17,12 @@ constexpr std::int64_t full_hd_width = 1920;
 /// The cut that the person has begun, or else that of the card.
 const home::Item& version_begun(const home::Item& film) {
   const auto* begun = &film.versions.front();
+  const auto recency = [&film](const home::Item& version) {  // A cleared history leaves no dates.
+    const auto& marks = version.context.marks;
+    return std::pair(marks.played_at_ms, marks.position_ms == film.context.marks.position_ms);
+  };
   for (const auto& version : film.versions) {
-    if (film.context.marks.position_ms != 0 &&
-        version.context.marks.played_at_ms > begun->context.marks.played_at_ms) {
+    if (film.context.marks.position_ms != 0 && recency(version) > recency(*begun)) {
       begun = &version;
     }
   }

@@ -9,6 +9,7 @@
 #include <fmt/format.h>
 #include <iterator>
 #include <map>
+#include <tuple>
 #include <utility>
 
 namespace hearth::media {
@@ -91,9 +92,15 @@ std::size_t index_up_next(const home::Item& root, const std::vector<home::Item>&
 /// The file that was played last, or the one after it if that was finished. A book that was marked
 /// as finished has one date on all its files, and begins anew.
 std::size_t index_left_at(const std::vector<home::Item>& tracks) {
-  const auto last = std::ranges::max_element(tracks.rbegin(), tracks.rend(), {}, played_at_of);
+  const auto recency = [](const home::Item& each) {  // A cleared history leaves no dates.
+    const auto& marks = each.context.marks;
+    const bool is_undated = marks.played_at_ms == 0;
+    return std::tuple(marks.played_at_ms, is_undated && marks.position_ms != 0,
+                      is_undated && marks.play_count != 0);
+  };
+  const auto last = std::ranges::max_element(tracks.rbegin(), tracks.rend(), {}, recency);
   const auto after = static_cast<std::size_t>(tracks.rend() - last);
-  if (played_at_of(*last) == 0) {
+  if (recency(*last) == recency(home::Item{})) {
     return 0;
   }
   return last->context.marks.position_ms == 0 ? after % tracks.size() : after - 1;

@@ -1,6 +1,7 @@
 """The home keeps a short history for each person, from which any jump or tick can be undone."""
 
 import itertools
+import re
 import unittest
 from typing import Any
 
@@ -216,7 +217,7 @@ class ForgettingTest(HistorySite):
         self.queue("Anchor", query=f"list={self.ids['Shore']}")
         self.place("Salt", 60)
         self.change("Episode 1", "POST plays")
-        marks = self.marks()
+        marks = {title: [count, None, *rest] for title, (count, _, *rest) in self.marks().items()}
         self.pc.call("POST", "history/remove", {"changes": [self.history()[-1]["id"]]}, 204)
         self.assertEqual([title for _, title in self.story()], ["Episode 1", "Salt", "Anchor"])
         self.assertNotRegex(str(self.pc.call("GET", "personal")), "Daisy|Meadow")
@@ -225,6 +226,40 @@ class ForgettingTest(HistorySite):
         self.pc.up("--standalone", "--media", self.music).scanned()
         self.assertEqual((self.history(), self.marks()), ([], marks))
         self.assertNotIn("history", self.pc.call("GET", "personal"))
+
+    def test_no_interface_dates_a_play_from_before_the_clearing(self) -> None:
+        app = self.pc.call("POST", "app-passwords", {"name": "App"}, 201)
+        rules = {"all": [{"inTheLast": {"lastplayed": 7}}]}
+        smart = self.pc.call("POST", "playlists", {"name": "Lately", "rules": rules}, 201)["id"]
+
+        def listed() -> list[list[str]]:
+            recent = self.pc.at_public(f"/rest/getAlbumList2?type=recent&u={app['user']}"
+                                       f"&p={app['password']}&v=1.16.1&c=t")[2].decode()
+            chosen = self.pc.call("GET", f"items?parent={smart}")["items"]
+            return [sorted(self.titles("history")), sorted(self.titles("played-albums")),
+                    sorted(re.findall(r'<album [^>]*\bname="(\w+)"', recent)),
+                    [each["title"] for each in chosen]]
+
+        self.change("Anchor", "POST plays")
+        self.place("Salt", 60)
+        self.assertEqual(listed(), [["Anchor", "Salt"], ["Shore"], ["Shore"], ["Anchor"]])
+        self.pc.call("DELETE", "history", status=204)
+        self.change("Daisy", "POST plays", age_ms=HOUR)  # A phone was offline.
+        self.assertEqual(listed(), [[], [], [], []])
+        exported = self.pc.call("GET", "personal")["marks"]
+        self.assertNotIn("playedAt", str([exported, self.everything()]))
+        self.assertCountEqual([each.get("playCount") or each["positionMs"] for each in exported],
+                              [1, 1, 60_000])
+        self.change("Anchor", "POST plays")
+        self.assertEqual(listed(), [["Anchor"], ["Shore"], ["Shore"], ["Anchor"]])
+
+    def test_what_is_continued_outlasts_the_clearing(self) -> None:
+        self.change("Tides", "PUT watched", age_ms=4 * HOUR)
+        self.change("Episode 1", "POST plays", age_ms=3 * HOUR)
+        self.place("Salt", 60, 2 * HOUR)
+        self.change("Part 1", "POST plays", age_ms=HOUR)
+        self.pc.call("DELETE", "history", status=204)
+        self.assertEqual(self.titles("continue"), ["Part 2", "Salt", "Episode 2"])
 
     def test_a_cleared_album_leaves_recent_music_until_it_is_played_again(self) -> None:
         query = f"list={self.ids['Shore']}"
