@@ -12,6 +12,7 @@ import re
 import resource
 import signal
 import sys
+import tempfile
 import time
 
 # A case may wait for several things, and one wait that fails says more than this deadline.
@@ -82,4 +83,6 @@ def main(command: list[str]) -> int:
 
 
 if __name__ == "__main__":
-    sys.exit(main(sys.argv[1:]))
+    # A home keeps a record in the user's state folder, which tests must neither share nor litter.
+    with tempfile.TemporaryDirectory(prefix="hearth-state-") as os.environ["XDG_STATE_HOME"]:
+        sys.exit(main(sys.argv[1:]))

@@ -32,6 +32,7 @@ hearth_layer(machines FOLDER actors
     home/neighbourhood.cpp home/object_requests.cpp home/reachability.cpp home/served_caller.cpp
     home/stream_sender_machine.cpp home/super_peer_choice.cpp home/trust_machine.cpp
     home/unconfirmed_accounts.cpp home/waiting_questions.cpp home/playlist_links.cpp
+    home/revocation_ledger.cpp
     library/library_answers.cpp library/library_machine.cpp
     library/catalogue/better_copies.cpp library/catalogue/catalogue_log.cpp
     library/catalogue/catalogue_machine.cpp library/catalogue/folder_copies.cpp
@@ -145,6 +146,7 @@ hearth_layer(machines FOLDER actors
     home/served_caller.hpp home/stream_sender_machine.hpp home/super_peer_choice.hpp
     home/trust_machine.hpp home/unconfirmed_accounts.hpp home/waiting_questions.hpp
     home/playlist_links.hpp home/stream_places.hpp library/lists/cleared_plays.hpp
+    home/revocation_ledger.hpp home/revocation_port.hpp
     library/library_machine.hpp library/library_ports.hpp
     library/catalogue/better_copies.hpp library/catalogue/catalogue_log.hpp
     library/catalogue/catalogue_machine.hpp library/catalogue/change_tally.hpp

@@ -50,7 +50,7 @@ class AccessMachine::Impl {
   }
 
   Result<AccessShown> answer(const AccessStep& step) {
-    if (step.context.is_disk_full && is_change(step.question)) {
+    if (step.context.is_disk_full && is_change(step.question) && !may_take_away(step.question)) {
       return no_room_for_changes();
     }
     if (!step.question.is<ListViewers, AddViewer, RemoveViewer>() &&
@@ -403,8 +403,8 @@ AccessMachine::AccessMachine(AccessMachine&& other) noexcept = default;
 AccessMachine& AccessMachine::operator=(AccessMachine&& other) noexcept = default;
 AccessMachine::~AccessMachine() = default;
 
-Result<void> AccessMachine::recover(const storage::LogReader& log) {
-  return impl_->log().recover(log);
+GrantLog& AccessMachine::grants() {
+  return impl_->log();
 }
 
 void AccessMachine::set_public_url(std::string url) {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/access/grant_log.hpp"
 #include "actors/access/rights.hpp"
 #include "messages/base/result.hpp"
 #include "messages/home/access_commands.hpp"
@@ -19,6 +20,7 @@ namespace hearth::home {
 enum class Standing : std::uint8_t {
   valid,
   unknown,  ///< The home may have missed a revocation, so it refuses the grant but keeps it.
+  paused,   ///< Likewise, until the owner confirms a data folder that was moved or copied.
   ended,
 };
 
@@ -78,7 +80,11 @@ class AccessMachine {
   AccessMachine& operator=(AccessMachine&& other) noexcept;
   ~AccessMachine();
 
-  [[nodiscard]] Result<void> recover(const storage::LogReader& log);
+  [[nodiscard]] Result<void> recover(const storage::LogReader& log) {
+    return grants().recover(log);
+  }
+  /// For repeating revocations that the log lacks. All other changes go through `answer`.
+  [[nodiscard]] GrantLog& grants();
   void set_public_url(std::string url);
 
   /// Authorises and runs one command, and adds its log records to `appends`. See `AccessQuestion`.

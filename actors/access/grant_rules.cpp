@@ -114,6 +114,10 @@ Result<Grant> if_holding(const Grant* grant, const AccessContext& context) {
     return Error{ErrorCode::home_offline,
                  "the home cannot reach its service to confirm this access: try again later"};
   }
+  if (standing == Standing::paused) {
+    return Error{ErrorCode::home_offline,
+                 "the home was moved or copied, and its owner has not confirmed that yet"};
+  }
   return *grant;
 }
 
@@ -284,6 +288,14 @@ bool is_change(const AccessQuestion& question) {
       [](const OneOf<ListGrants, ListViewers, CheckGrant, VerifyToken, VerifyPassword, VerifyItemId,
                      RequestApproval, PollApproval, CollectApproval> auto&) { return false; }};
   return std::visit(changes, question.command);
+}
+
+bool may_take_away(const AccessQuestion& question) {
+  const auto* person = question.as<SetPerson>();
+  const auto* amendment = question.as<AmendLink>();
+  return question.is<RevokeGrant, RemoveViewer, ErasePerson>() ||
+         (person != nullptr && !person->folders.empty()) ||
+         (amendment != nullptr && amendment->lifetime_s != 0);
 }
 
 bool changes_persons(const AccessQuestion& question) {

@@ -82,6 +82,8 @@ void prepare_for_answer(std::vector<Grant>& grants, const AccessQuestion& questi
                                        Grant& screen);
 /// Whether the command changes stored data other than a time of last use, and so needs disk space.
 [[nodiscard]] bool is_change(const AccessQuestion& question);
+/// Whether the command ends, limits or erases something, so that a full disk must not refuse it.
+[[nodiscard]] bool may_take_away(const AccessQuestion& question);
 [[nodiscard]] bool changes_persons(const AccessQuestion& question);
 [[nodiscard]] Result<Grant> amended(Grant link, const AmendLink& command);
 /// Lets a share link serve all files that its item has now, including those awaiting approval.

@@ -100,6 +100,35 @@ LibraryCaller HomeMachine::library_caller(const AccessCaller& caller, Instant no
           .tv = caller.tv};
 }
 
+/// Whether a login or share link is still valid, given its account and the device that made it. One
+/// made at the home itself has no device, and stays valid however long no directory answers.
+Standing HomeMachine::standing_of(const Grant& grant, Instant now) const {
+  if (trust_.chain().is_closed()) {
+    return Standing::ended;
+  }
+  if (unconfirmed_.may_be_closed()) {
+    return Standing::unknown;
+  }
+  const auto held = revocations_.is_paused() ? Standing::paused : Standing::valid;
+  if (grant.device.is_zero()) {
+    return held;
+  }
+  const auto guest = grant.account.is_zero() ? std::nullopt : trust_.find_guest(grant.device);
+  const bool is_enrolled = grant.account.is_zero() ? trust_.find(grant.device) != nullptr
+                                                   : guest && guest->account == grant.account;
+  if (!is_enrolled) {
+    return Standing::ended;
+  }
+  return may_come_in(grant.device, now) ? held : Standing::unknown;
+}
+
+void HomeMachine::repeat_revocations(HomeEffects& effects) {
+  if (revocations_.lacks_devices() && trust_.chain().length() != 0) {
+    unconfirmed_.await_directory(effects.appends);
+  }
+  revocations_.repeat(access_.grants(), *library_, effects);
+}
+
 // ---- following the chains ----
 
 void HomeMachine::ask_directory(Instant now, HomeEffects& effects) {
@@ -205,17 +234,31 @@ void HomeMachine::confirm_account(HomeEffects& effects) {
 }
 
 void HomeMachine::trust(const std::vector<TrustEvent>& events, HomeEffects& effects) {
+  const auto share_count = [this] {
+    std::size_t count = 0;
+    for (const auto& [grantee, shares] : trust_.shares(WallTime{})) {
+      count += shares.size();
+    }
+    return count;
+  };
+  bool has_revoked = false;
   for (const auto& event : events) {
     const auto before = trust_.devices();
+    const auto shares_before = share_count();
     if (auto applied = trust_.apply(event); !applied) {
       effects.stop = applied.error();  // it was verified a moment ago
       return;
     }
-    end_streams(before, trust_.devices(), effects);
+    const auto after = trust_.devices();
+    has_revoked = has_revoked || after.size() < before.size() || share_count() < shares_before;
+    end_streams(before, after, effects);
     effects.appends.push_back({trust_stream, 0, {encode(event)}, {}, {}, 0});
     if (const auto* forgotten = std::get_if<directory::AccountForgotten>(&event)) {
       unconfirmed_.remove(forgotten->account, effects.appends);
     }
+  }
+  if (has_revoked) {
+    revocations_.note_devices(clock_.now(), effects.appends);
   }
   if (trust_.chain().is_closed()) {  // also when it was so before the home started
     raise_alarm({ErrorCode::account_closed, "the account was deleted"}, effects);

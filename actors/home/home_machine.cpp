@@ -93,7 +93,8 @@ Result<void> HomeMachine::recover(const storage::LogReader& log) {
   if (auto replayed = log.replay(trust_stream, 0, visit); !replayed) {
     return replayed;
   }
-  for (auto recovered : {unconfirmed_.recover(log), lan_.recover(log), access_.recover(log)}) {
+  for (auto recovered : {unconfirmed_.recover(log), lan_.recover(log), access_.recover(log),
+                         revocations_.recover(log)}) {
     if (!recovered) {
       return recovered;
     }
@@ -118,6 +119,7 @@ HomeEffects HomeMachine::start(Instant now) {
   connect_super_peers(effects);
   wake_within(tick_busy, now, effects);
   library_->start_scan(effects);
+  repeat_revocations(effects);
   return effects;
 }
 

@@ -13,6 +13,7 @@
 #include "actors/home/home_parking.hpp"
 #include "actors/home/lan_admission.hpp"
 #include "actors/home/object_requests.hpp"
+#include "actors/home/revocation_ledger.hpp"
 #include "actors/home/trust_machine.hpp"
 #include "actors/home/unconfirmed_accounts.hpp"
 #include "actors/home/waiting_questions.hpp"
@@ -51,6 +52,7 @@ class HomeMachine {
     /// How long the home serves whom it knows without hearing a directory; from the start on.
     Millis offline_grace = offline_grace_default;
     LibraryLimits library = {};
+    RevocationPort revocations = {};
   };
 
   /// `clock` dates items; it outlives the machine and decides nothing.
@@ -157,6 +159,8 @@ class HomeMachine {
   [[nodiscard]] bool is_trusted(const PublicKeys& keys, Instant now) const;
   [[nodiscard]] std::optional<PublicKeys> keys_of(const NodeId& client) const;
   [[nodiscard]] GivenFolders<FolderId> folders_for(const NodeId& client, Instant now) const;
+  [[nodiscard]] Standing standing_of(const Grant& grant, Instant now) const;
+  void repeat_revocations(HomeEffects& effects);
   void ask_directory(Instant now, HomeEffects& effects);
   void on_page(const directory::ChainPage& page, const NodeId& from, Instant now,
                HomeEffects& effects);
@@ -198,7 +202,6 @@ class HomeMachine {
   Result<ServeStream> admit(const NodeId& client, BytesView sealed_request, Instant now);
   void on_direct(const OpenDirect& input, Instant now, HomeEffects& effects);
   [[nodiscard]] AccessContext access_context(Instant now) const;
-  [[nodiscard]] Standing standing_of(const Grant& grant, Instant now) const;
   [[nodiscard]] AccessCaller caller_of(const NodeId& client) const;
   [[nodiscard]] Result<AccessCaller> caller_with(const GrantId& grant, Instant now) const;
   [[nodiscard]] LibraryScope scope_of(const AccessCaller& caller, Instant now) const;
@@ -223,6 +226,7 @@ class HomeMachine {
   UnconfirmedAccounts unconfirmed_;
   std::unique_ptr<LibraryMachine> library_;  ///< Only the home's sources see its state.
   AccessMachine access_;
+  RevocationLedger revocations_{config_.revocations};
   ClientSessions sessions_;
   ObjectRequests objects_;
   DirectAccess direct_;

@@ -333,27 +333,6 @@ AccessContext HomeMachine::access_context(Instant now) const {
       [this](const AccountId& id) { return !library_->personal().log().of(id).is_empty(); }};
 }
 
-/// Whether a login or share link is still valid, given its account and the device that made it. One
-/// made at the home itself has no device, and stays valid however long no directory answers.
-Standing HomeMachine::standing_of(const Grant& grant, Instant now) const {
-  if (trust_.chain().is_closed()) {
-    return Standing::ended;
-  }
-  if (unconfirmed_.may_be_closed()) {
-    return Standing::unknown;
-  }
-  if (grant.device.is_zero()) {
-    return Standing::valid;
-  }
-  const auto guest = grant.account.is_zero() ? std::nullopt : trust_.find_guest(grant.device);
-  const bool is_enrolled = grant.account.is_zero() ? trust_.find(grant.device) != nullptr
-                                                   : guest && guest->account == grant.account;
-  if (!is_enrolled) {
-    return Standing::ended;
-  }
-  return may_come_in(grant.device, now) ? Standing::valid : Standing::unknown;
-}
-
 AccessCaller HomeMachine::caller_of(const NodeId& client) const {
   AccessCaller who{.device = client, .knows_cards = !sessions_.lacks(client, link::feature_cards)};
   if (trust_.find(client) != nullptr) {
@@ -420,6 +399,12 @@ void HomeMachine::take(const LocateStream& input, Instant now, HomeEffects& effe
 Result<LibraryAnswer> HomeMachine::answer_caller(const AccessCaller& caller,
                                                  const LibraryQuestion& question, Instant now,
                                                  HomeEffects& effects) {
+  const auto recorded = [&, first = effects.appends.size()](Result<LibraryAnswer> answered) {
+    const auto kept = answered ? revocations_.note(question, caller.personal_account(), first,
+                                                   clock_.now(), effects.appends)
+                               : Result<void>();
+    return kept ? std::move(answered) : Result<LibraryAnswer>(kept.error());
+  };
   if (const auto* manage = std::get_if<AccessQuestion>(&question)) {
     auto shown = access_.answer(*manage, caller, access_context(now), effects.appends);
     if (const auto* erasure = manage->as<ErasePerson>(); erasure != nullptr && shown) {
@@ -432,7 +417,7 @@ Result<LibraryAnswer> HomeMachine::answer_caller(const AccessCaller& caller,
     if (shown && changes_persons(*manage)) {
       warm_persons(now);
     }
-    return library_answer(std::move(shown));
+    return recorded(library_answer(std::move(shown)));
   }
   if (!caller.rights.is_owner() && !is_for_guests(question)) {
     return Error{ErrorCode::not_allowed, "not for guests"};
@@ -446,7 +431,8 @@ Result<LibraryAnswer> HomeMachine::answer_caller(const AccessCaller& caller,
     return library_answer(linked.answer(question));
   }
   if (std::holds_alternative<PersonalChange>(question)) {
-    return PlaylistLinks{*library_, access_, access_context(now)}.change(question, asker, effects);
+    return recorded(
+        PlaylistLinks{*library_, access_, access_context(now)}.change(question, asker, effects));
   }
   return library_->answer(question, asker, effects);
 }

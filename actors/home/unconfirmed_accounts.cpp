@@ -41,6 +41,11 @@ Result<void> UnconfirmedAccounts::recover(const storage::LogReader& log) {
   return log.rows(HomeMachine::trust_stream, unconfirmed_prefix, take);
 }
 
+void UnconfirmedAccounts::await_directory(Appends& out) {
+  is_restored_ = true;
+  out.push_back(await_directory_after_restore());
+}
+
 void UnconfirmedAccounts::add(const AccountId& account, Appends& out) {
   if (accounts_.insert(account).second) {
     out.push_back(trust_mark(unconfirmed_key(account), true));

@@ -28,6 +28,8 @@ class UnconfirmedAccounts {
   /// Whether a directory reported the home's own account deleted, which the home could not verify.
   [[nodiscard]] bool may_be_closed() const { return accounts_.contains({}); }
 
+  /// Does in a running home what `await_directory_after_restore` does in a stopped one.
+  void await_directory(Appends& out);
   void add(const AccountId& account, Appends& out);
   /// Unblocks `account`, once a directory has sent its whole history or the home has forgotten it.
   void remove(const AccountId& account, Appends& out);

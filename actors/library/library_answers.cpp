@@ -159,8 +159,9 @@ Result<LibraryAnswer> LibraryMachine::answer(const LibraryQuestion& question,
                                              const LibraryCaller& caller,
                                              const LibraryEffects& effects) {
   const PersonalStep step{catalogue_, index_, effects.appends};
-  if (is_disk_full_ && (std::holds_alternative<PersonalChange>(question) ||
-                        std::holds_alternative<StartRescan>(question))) {
+  const auto* wanted = std::get_if<PersonalChange>(&question);
+  if (is_disk_full_ && (wanted != nullptr ? !wanted->is<ForgetHistory>()
+                                          : std::holds_alternative<StartRescan>(question))) {
     return no_room_for_changes();
   }
   auto budget = WorkBudget::unlimited();
@@ -194,7 +195,7 @@ Result<LibraryAnswer> LibraryMachine::answer(const LibraryQuestion& question,
   if (const auto* query = std::get_if<FindFolder>(&question)) {
     return as_answer(find_folder(*query, view));
   }
-  if (const auto* wanted = std::get_if<PersonalChange>(&question)) {
+  if (wanted != nullptr) {
     const bool is_play = is_new_play(*wanted, view);
     auto changed = personal_.change(*wanted, caller, step);
     if (is_play && changed && !changed.value().items.empty()) {
@@ -202,8 +203,7 @@ Result<LibraryAnswer> LibraryMachine::answer(const LibraryQuestion& question,
     }
     has_personal_work_ = has_personal_work_ || personal_.has_backlog();
     want_proofs_of_marked_photos();
-    // The last part of an import is short. Its many marks make the lists start anew, and
-    // keeping them up to date between its parts would cost as much as the import.
+    // Only an import's last part is short. Warming the lists between parts would double its cost.
     if (wanted->is_import() && wanted->described().size() < imported_items_max) {
       warm(caller);
     } else if (wanted->is<ImportMarks>()) {

@@ -99,6 +99,11 @@ class LibraryMachine {
   [[nodiscard]] bool has_work() const;
   /// Does a step of it.
   void work(const LibraryEffects& effects);
+  /// Applies a `ForgetHistory` for a caller who is absent, so that their scope is not needed.
+  void forget_history(const PersonalChange& change, const LibraryCaller& caller,
+                      const LibraryEffects& effects) {
+    static_cast<void>(personal_.change(change, caller, {catalogue_, index_, effects.appends}));
+  }
   /// Returns whether the account had stored anything.
   bool erase_personal(const AccountId& account, const LibraryEffects& effects) {
     return personal_.erase(account, {catalogue_, index_, effects.appends});

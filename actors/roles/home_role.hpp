@@ -2,6 +2,7 @@
 
 #include "actors/home/home_ports.hpp"
 #include "actors/home/reachability.hpp"
+#include "actors/home/revocation_port.hpp"
 #include "actors/roles/roles.hpp"
 
 #include <functional>
@@ -15,6 +16,7 @@ struct HomeSettings {
   std::vector<std::string> media_folders;  ///< Absolute paths of the folders that the home serves.
   home::LibraryLimits library = {};
   Millis offline_grace = home::offline_grace_default;
+  home::RevocationPort revocations = {};
 };
 
 /// Returns the actor that runs a `HomeMachine`. `clock` must outlive the actor.

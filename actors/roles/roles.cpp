@@ -27,6 +27,7 @@ home::HomeMachine::Config home_config(const Membership& member, HomeSettings set
   config.media_folders = std::move(settings.media_folders);
   config.library = settings.library;
   config.offline_grace = settings.offline_grace;
+  config.revocations = std::move(settings.revocations);
   config.region = member.region;
   config.nodes = member.nodes;
   return config;

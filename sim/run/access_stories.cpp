@@ -219,10 +219,11 @@ void try_full_disk(AccessTrial& trial, const ItemId& file) {
   trial.home().home()->machine(home::SetDiskFull{true});
   trial.expect(trial.works("a link on a full disk", verify(link), owner).used_at_ms == 0,
                "nothing is written to a full disk");
-  for (const auto& change : {new_grant(GrantKind::link, file), revoke(link), redeem(link),
+  for (const auto& change : {new_grant(GrantKind::link, file), redeem(link),
                              AccessQuestion{home::ApproveCode{}}, amend(link)}) {
     trial.fails("a change on a full disk", ErrorCode::disk_full, change, owner);
   }
+  trial.works("a revocation on a full disk", revoke(link), owner);
   trial.home().home()->machine(home::SetDiskFull{false});
 }
 

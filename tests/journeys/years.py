@@ -96,9 +96,10 @@ class Household:
 
     def pass_a_day(self):
         def has_another_backup():
-            assert len(list(self.backups.rglob("*.hearth-backup"))) == count + 1
+            assert len(list(self.backups.rglob(daily))) == count + 1
 
-        count = len(list(self.backups.rglob("*.hearth-backup")))
+        daily = "[0-9]*.hearth-backup"
+        count = len(list(self.backups.rglob(daily)))
         self.pc.stop()
         self.pc.shift_clocks(wall=25 * 3600)
         self.start()

@@ -139,7 +139,8 @@ class Cluster:
         self.host = "127.0.0.1"  # Of the gateway, once it serves.
         self.port = free_port()
         self.environment = {**os.environ, "XDG_RUNTIME_DIR": str(self.work / "run"),
-                            "XDG_CONFIG_HOME": str(self.work / "config")}
+                            "XDG_CONFIG_HOME": str(self.work / "config"),
+                            "XDG_STATE_HOME": str(self.work / "state")}
         if ports_file:
             self.data.mkdir(parents=True)
             (self.data / "ports.toml").write_text(ports_file)

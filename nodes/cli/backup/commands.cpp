@@ -11,6 +11,7 @@
 #include "nodes/home/backup/backup_folder.hpp"
 #include "nodes/home/backup/create_backup.hpp"
 #include "nodes/home/backup/damage.hpp"
+#include "nodes/home/backup/folder_mark.hpp"
 #include "nodes/home/backup/restore.hpp"
 #include "nodes/home/roles/home_folder.hpp"
 #include "nodes/home/roles/setup_wiring.hpp"
@@ -105,11 +106,32 @@ Result<void> restore_home_backup(const BackupFlags& flags, const fs::path& data)
   return pointed;
 }
 
-Result<void> list_home_backups(const BackupFlags& flags, const fs::path& data) {
+Result<void> require_home_folder(const fs::path& data) {
   if (!backup::is_home_folder(data)) {
     return Error{ErrorCode::not_found,
                  data.string() + " is not the data folder of a home: name it with --data"};
   }
+  return {};
+}
+
+/// Only the user who can read the home's token can do this, and so no login that the copy holds.
+Result<void> confirm_copied_folder(const BackupFlags& flags, const fs::path& data) {
+  HEARTH_TRY(require_home_folder(data));
+  const bool was_copy = backup::is_copied_folder(data);
+  HEARTH_TRY(backup::is_new_copy(data) ? backup::forget_mark(data) : remove_file(data / "copied"));
+  if (flags.json) {
+    fmt::print("{}\n", json_object({{"data", json_text(data.string())},
+                                    {"confirmed", json_bool(was_copy)}}));
+  } else {
+    fmt::print("{}\n",
+               was_copy ? "The data folder is confirmed. Its logins, links and app passwords work."
+                        : "The data folder is no copy, so there is nothing to confirm.");
+  }
+  return {};
+}
+
+Result<void> list_home_backups(const BackupFlags& flags, const fs::path& data) {
+  HEARTH_TRY(require_home_folder(data));
   if (auto known = backup::check_backup_folder(data); !known) {
     return known;
   }
@@ -191,6 +213,8 @@ void add_backup_commands(CLI::App& app, Invocation& invocation) {
       ->add_flag("--without-backup", flags->is_without_backup,
                  "Keep what is intact in a damaged home that has no backup, and give up the rest")
       ->excludes(file);
+  add("confirm", "Resume the logins and links of a data folder that was moved or copied",
+      confirm_copied_folder);
   add("ls", "List and verify a home's daily backups", list_home_backups)->alias("list");
 }
 

@@ -5,9 +5,9 @@
 #include "nodes/common/support/config/home_choices.hpp"
 #include "nodes/home/backup/damage.hpp"
 #include "nodes/home/backup/disk_guard.hpp"
-#include "nodes/home/backup/folder_mark.hpp"
 #include "nodes/home/backup/home_files.hpp"
 #include "nodes/home/backup/lost_access.hpp"
+#include "nodes/home/backup/revocation_record.hpp"
 #include "nodes/home/roles/home_folder.hpp"
 
 #include <fmt/format.h>
@@ -34,8 +34,8 @@ std::vector<Finding> examine_home_data(const std::string& data) {
   if (is_full) {
     findings.push_back({"disk", verdict_on(Status::warning, backup::disk_full_problem)});
   }
-  if (backup::is_copied_folder(folder)) {
-    findings.push_back({"original", verdict_on(Status::warning, backup::copy_warning(folder))});
+  if (const auto warning = backup::copy_warning(folder); !warning.empty()) {
+    findings.push_back({"original", verdict_on(Status::warning, warning)});
   }
   if (const auto damage = backup::find_damage(folder)) {
     findings.push_back({"data", {Status::broken, damage->cause, damage->remedy}});

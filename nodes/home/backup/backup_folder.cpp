@@ -91,13 +91,14 @@ std::optional<Backup> first_good_backup(const std::vector<ListedBackup>& listed,
 void prune_backups(const fs::path& newest, const NodeId& home) {
   std::error_code ignored;
   std::size_t kept = 1;
-  const std::string prefix =
-      newest.filename().native().starts_with(manual_prefix) ? manual_prefix : "";
+  const auto name = newest.filename().string();
+  const auto prefix = name.substr(0, name.find_first_of("0123456789"));
+  const auto kept_max = prefix == revocation_prefix ? 2 : generations_kept;
   for (const auto& [path, header] : list_backups({newest.parent_path()})) {
     // A backup that the owner has named is theirs to delete.
     const bool is_ours =
         header && header->home == home && path.stem() == prefix + time_for_name(header->made_at);
-    if (is_ours && path != newest && ++kept > generations_kept) {
+    if (is_ours && path != newest && ++kept > kept_max) {
       fs::remove(path, ignored);
     }
   }

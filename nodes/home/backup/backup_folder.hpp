@@ -15,6 +15,8 @@ inline constexpr const char* backup_folder_file = "backup_folder";
 inline constexpr std::size_t generations_kept = 7;
 /// Starts the name of a backup that the owner has asked for in the app.
 inline constexpr const char* manual_prefix = "manual-";
+/// Starts the name of a backup that follows a revocation. Only the last two are kept.
+inline constexpr const char* revocation_prefix = "revocation-";
 
 /// The folder that new backups go to.
 [[nodiscard]] std::filesystem::path backup_folder(const std::filesystem::path& data);
@@ -29,6 +31,10 @@ inline constexpr const char* manual_prefix = "manual-";
 struct ListedBackup {
   std::filesystem::path path;
   std::optional<BackupHeader> header;  ///< Nothing if it cannot be read.
+
+  [[nodiscard]] bool follows_revocation() const {
+    return path.filename().native().starts_with(revocation_prefix);
+  }
 };
 
 /// The backups in `folders`, the newest first. Those dated in the future come after the others.
@@ -44,8 +50,8 @@ struct ListedBackup {
 [[nodiscard]] std::optional<Backup> first_good_backup(const std::vector<ListedBackup>& listed,
                                                       const std::optional<NodeId>& home);
 
-/// Deletes the oldest backups of the kind of `newest`, and what a crash has left of one. Daily and
-/// manual ones are counted apart, so that pressing a button cannot push the past week out.
+/// Deletes the oldest backups of the kind of `newest`, and what a crash has left of one. Each kind
+/// is counted apart, so that neither a button nor a revocation can push the past week out.
 void prune_backups(const std::filesystem::path& newest, const NodeId& home);
 
 }  // namespace hearth::backup

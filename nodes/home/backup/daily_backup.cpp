@@ -7,6 +7,7 @@
 #include "nodes/home/backup/backup_folder.hpp"
 #include "nodes/home/backup/create_backup.hpp"
 #include "nodes/home/backup/disk_guard.hpp"
+#include "nodes/home/backup/revocation_record.hpp"
 #include "storage/rocks_event_log.hpp"
 
 #include <algorithm>
@@ -24,15 +25,27 @@ constexpr Millis scan_patience = std::chrono::minutes(10);
 /// A timer does not count the time that a PC sleeps, so the wall clock is read this often.
 constexpr Millis clock_check_period = std::chrono::minutes(1);
 constexpr Millis retry_pause_max = std::chrono::hours(1);
+/// An owner often revokes several things in a row, and one backup is enough for them all.
+constexpr Millis revocation_delay = std::chrono::seconds(30);
 
-/// The newest backup of `home` in `folder`. Its path is empty if there is none.
+/// The newest daily or manual backup of `home` in `folder`. Its path is empty if there is none.
 ListedBackup newest_backup_in(const fs::path& folder, const NodeId& home) {
   for (auto& listed : list_backups({folder})) {
-    if (listed.header && listed.header->home == home) {
+    if (listed.header && listed.header->home == home && !listed.follows_revocation()) {
       return std::move(listed);
     }
   }
   return {{}, BackupHeader{}};
+}
+
+/// Whether the home in `data` has revoked something since its newest backup of any kind.
+bool has_unsaved_revocation(const fs::path& data) {
+  const auto listed = list_backups({backup_folder(data)});
+  const auto newest = listed.empty() ? std::nullopt : listed.front().header;
+  const auto revoked = read_revocations(data).value_or(RevocationFile{});
+  return newest && std::ranges::any_of(revoked.entries, [&newest](const auto& each) {
+           return WallTime(Millis(each.second.at_ms)) > newest->made_at;
+         });
 }
 
 std::string backup_problem(const Error& error) {
@@ -62,6 +75,13 @@ DailyBackup::DailyBackup(fs::path data, fs::path chosen, const NodeId& id, StopS
 void DailyBackup::on_scan_finished() {
   const std::lock_guard lock(mutex_);
   has_scanned_ = true;
+  changed_.notify_all();
+}
+
+void DailyBackup::on_revocation() {
+  const std::lock_guard lock(mutex_);
+  is_copy_due_ = true;
+  revocation_due_ = std::min(revocation_due_, steady_now() + revocation_delay);
   changed_.notify_all();
 }
 
@@ -128,46 +148,76 @@ void DailyBackup::run(const std::stop_token& stop) {
   const auto chosen = use_pending_folder();
   note_outcome(chosen,
                chosen ? newest_backup_in(backup_folder(data_), id_).header->made_at : WallTime{});
+  if (has_unsaved_revocation(data_)) {
+    on_revocation();
+  }
   {
     std::unique_lock lock(mutex_);
-    changed_.wait_for(lock, stop, scan_patience, [this] { return has_scanned_ || is_asked_; });
+    changed_.wait_for(lock, stop, scan_patience,
+                      [this] { return has_scanned_ || is_asked_ || is_copy_due_; });
   }
   auto retry_pause = clock_check_period;
   for (Millis rest{0}; pause(rest, stop);) {
     rest = clock_check_period;
-    const auto is_manual = begin_if_due();
-    if (!is_manual) {
+    copy_revocations();
+    const auto prefix = begin_if_due();
+    if (!prefix) {
       continue;
     }
     const auto began = wall_now();
-    const auto outcome = back_up(*is_manual, stop);
+    const auto outcome = back_up(*prefix, stop);
     const auto code = outcome ? ErrorCode::none : outcome.error().code;
     if (code == ErrorCode::log_corrupt || code == ErrorCode::log_lost) {
       home_.fail(outcome.error());
     }
-    note_outcome(outcome, outcome ? began : saved_at_);
+    const bool is_revocation = *prefix == revocation_prefix;
+    note_outcome(outcome, outcome && !is_revocation ? began : saved_at_);
+    if (!outcome && is_revocation) {
+      const std::lock_guard lock(mutex_);
+      revocation_due_ = std::min(revocation_due_, steady_now() + retry_pause);
+    }
     rest = outcome ? rest : retry_pause;
     retry_pause = outcome ? clock_check_period : std::min(2 * retry_pause, retry_pause_max);
+  }
+  copy_revocations();
+}
+
+/// A restore reads the file beside its backup, so that an older backup learns of later revocations.
+void DailyBackup::copy_revocations() {
+  if (const std::lock_guard lock(mutex_); !std::exchange(is_copy_due_, false)) {
+    return;
+  }
+  const auto folder = backup_folder(data_);
+  if (const auto revoked = read_revocations(data_); revoked && folder != data_ / "backups") {
+    // If this fails, so does the backup that follows, and that is reported.
+    static_cast<void>(write_file(folder / revocations_file, revoked->text(), 0600));
   }
 }
 
 bool DailyBackup::pause(Millis time, const std::stop_token& stop) {
   std::unique_lock lock(mutex_);
-  changed_.wait_for(lock, stop, time, [this] { return is_asked_; });
+  changed_.wait_until(lock, stop, std::min<Instant>(steady_now() + time, revocation_due_),
+                      [this] { return is_asked_ || is_copy_due_; });
   return !stop.stop_requested();
 }
 
-std::optional<bool> DailyBackup::begin_if_due() {
+std::optional<std::string> DailyBackup::begin_if_due() {
   const std::lock_guard lock(mutex_);
-  // After a failure, a backup is due until one succeeds.
-  if (!is_asked_ && problem_.empty() && std::chrono::abs(wall_now() - saved_at_) < backup_period) {
-    return std::nullopt;
+  const bool is_daily_due = std::chrono::abs(wall_now() - saved_at_) >= backup_period;
+  std::string prefix;
+  if (std::exchange(is_asked_, false)) {
+    prefix = manual_prefix;
+  } else if (steady_now() >= revocation_due_) {
+    prefix = revocation_prefix;
+    revocation_due_ = Instant::max();
+  } else if (!is_daily_due && (problem_.empty() || revocation_due_ != Instant::max())) {
+    return std::nullopt;  // After a failure, a backup is due until one succeeds.
   }
   overdue_at_ = steady_now() + std::chrono::hours(1);
-  return std::exchange(is_asked_, false);
+  return prefix;
 }
 
-Result<void> DailyBackup::back_up(bool is_manual, const std::stop_token& stop) {
+Result<void> DailyBackup::back_up(const std::string& prefix, const std::stop_token& stop) {
   auto ready = use_pending_folder();
   const auto folder = backup_folder(data_);
   ready = ready && folder == data_ / "backups" ? make_folder(folder) : ready;
@@ -175,7 +225,7 @@ Result<void> DailyBackup::back_up(bool is_manual, const std::stop_token& stop) {
     return ready ? Error{ErrorCode::not_found, "the folder " + folder.string() + " is missing"}
                  : ready;
   }
-  if (!is_manual &&
+  if (prefix.empty() &&
       is_up_to_date(newest_backup_in(folder, id_).path, data_, log_.last_batch(), stop)) {
     logs::info("backup.unchanged", "the newest backup is intact and has all that the home has");
     return {};
@@ -184,12 +234,15 @@ Result<void> DailyBackup::back_up(bool is_manual, const std::stop_token& stop) {
     return Error{ErrorCode::disk_full, "the disk is full"};
   }
   const auto now = wall_now();
-  const auto file = folder / fmt::format("{}{}{}", is_manual ? manual_prefix : "",
-                                         time_for_name(now), backup_suffix);
+  const auto file = folder / fmt::format("{}{}{}", prefix, time_for_name(now), backup_suffix);
   if (const auto made = create_backup(data_, file, now, stop, &log_); !made) {
     return made.error();
   }
   prune_backups(file, id_);
+  if (prefix == revocation_prefix) {  // The backup folder may have been away until now.
+    const std::lock_guard lock(mutex_);
+    is_copy_due_ = true;
+  }
   logs::info("backup.made", "the home is backed up", {{"name", file.filename().string()}});
   return {};
 }

@@ -18,7 +18,7 @@ class RocksEventLog;
 namespace hearth::backup {
 
 /// DailyBackup backs a running home up whenever its newest backup is a day old by the wall clock,
-/// on a thread of its own. It is the health check "backup".
+/// and soon after a revocation, on a thread of its own. It is the health check "backup".
 class DailyBackup final : public cli::HealthSource {
  public:
   /// `chosen` is the setting `home.backup_folder`. `home` hears of a damaged log, and outlives
@@ -31,6 +31,9 @@ class DailyBackup final : public cli::HealthSource {
 
   /// The first backup waits for this call, but for at most ten minutes. Any thread.
   void on_scan_finished();
+
+  /// Tells the backup folder of a new revocation, and makes a backup soon. Any thread.
+  void on_revocation();
 
   /// Makes a backup soon, even if nothing has changed. Any thread, as are the next three.
   void back_up_now();
@@ -49,10 +52,10 @@ class DailyBackup final : public cli::HealthSource {
   /// Returns false if the thread is to end.
   bool pause(Millis time, const std::stop_token& stop);
   [[nodiscard]] Result<void> use_pending_folder();
-  /// Marks a backup as running, and returns whether the owner has asked for it. Nothing: none is
-  /// due.
-  [[nodiscard]] std::optional<bool> begin_if_due();
-  [[nodiscard]] Result<void> back_up(bool is_manual, const std::stop_token& stop);
+  /// Marks a backup as running, and returns the prefix of its name. Nothing: none is due.
+  [[nodiscard]] std::optional<std::string> begin_if_due();
+  [[nodiscard]] Result<void> back_up(const std::string& prefix, const std::stop_token& stop);
+  void copy_revocations();
   void note_outcome(const Result<void>& outcome, WallTime saved_at);
 
   const std::filesystem::path data_;
@@ -65,6 +68,9 @@ class DailyBackup final : public cli::HealthSource {
   std::filesystem::path chosen_;
   bool has_scanned_ = false;
   bool is_asked_ = false;
+  bool is_copy_due_ = false;  ///< The backup folder lacks a revocation.
+  /// When the backup is due that follows a revocation.
+  Instant revocation_due_ = Instant::max();
   WallTime saved_at_{};  ///< When a backup last had all that the home had. Only the thread sets it.
   Instant overdue_at_ = Instant::max();  ///< Of the backup that is being made.
   std::string problem_;

@@ -1,7 +1,6 @@
 #include "nodes/home/backup/folder_mark.hpp"
 
 #include "nodes/common/support/files/files.hpp"
-#include "nodes/common/support/monitoring/logging.hpp"
 #include "nodes/common/support/text/time_text.hpp"
 #include "nodes/home/backup/home_files.hpp"
 
@@ -58,17 +57,23 @@ bool show_a_copy(const std::vector<FolderMark>& marks) {
 
 }  // namespace
 
-bool is_copied_folder(const fs::path& data) {
-  return is_there(data / "copied") || show_a_copy(marks_in(data));
+bool is_new_copy(const fs::path& data) {
+  return show_a_copy(marks_in(data));
 }
 
-std::string copy_warning(const fs::path& data) {
-  return fmt::format(
-      "the data folder is a copy, so logins, links and app passwords that were revoked after it "
-      "was "
-      "made work again: revoke them again (see `hearth login ls`, `hearth link ls` and `hearth "
-      "app-password ls`), then remove the file {} of the running home",
-      (data / "copied").string());
+bool is_copied_folder(const fs::path& data) {
+  return is_there(data / "copied") || is_new_copy(data);
+}
+
+Result<void> forget_mark(const fs::path& data) {
+  for (const auto& path : {data / "mark", data / "copied"}) {
+    std::error_code failed;
+    fs::remove_all(path, failed);
+    if (failed) {
+      return file_error(failed.value(), path, "cannot remove");
+    }
+  }
+  return {};
 }
 
 WallTime folder_since(const fs::path& data) {
@@ -97,29 +102,6 @@ void renew_mark(const fs::path& data) {
   }
   const auto& [path, since_ms, born_ns, count] = marks.front();
   fs::rename(path, folder / fmt::format("{}.{}.{}", since_ms, born_ns, count + 1), ignored);
-}
-
-CopyWatch::CopyWatch(fs::path data) : data_(std::move(data)), is_copy_(is_copied_folder(data_)) {
-  renew_mark(data_);
-  if (is_copy_) {
-    logs::warning("home.copied", copy_warning(data_));
-  }
-}
-
-CopyWatch::~CopyWatch() {
-  renew_mark(data_);
-}
-
-HealthChecks CopyWatch::checks() const {
-  HealthCheck check{"original"};
-  if (is_copy_) {
-    check.problems.push_back(copy_warning(data_));
-  }
-  return {check};
-}
-
-void CopyWatch::poll(Instant /*now*/) {
-  is_copy_ = is_copy_ && is_copied_folder(data_);
 }
 
 }  // namespace hearth::backup

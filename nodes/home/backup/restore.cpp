@@ -3,6 +3,7 @@
 #include "actors/access/grant_log.hpp"
 #include "actors/access/grant_rules.hpp"
 #include "actors/home/id_salt.hpp"
+#include "actors/home/revocation_ledger.hpp"
 #include "actors/home/unconfirmed_accounts.hpp"
 #include "messages/seal/random.hpp"
 #include "nodes/common/settings/node_settings.hpp"
@@ -16,12 +17,14 @@
 #include "nodes/home/backup/lost_access.hpp"
 #include "nodes/home/backup/replacement.hpp"
 #include "nodes/home/backup/restore_plan.hpp"
+#include "nodes/home/backup/revocation_record.hpp"
 #include "storage/input/bounded_json.hpp"
 #include "storage/key_codec.hpp"
 #include "storage/rocks_log_builder.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>
+#include <functional>
 #include <nlohmann/json.hpp>
 #include <sys/stat.h>
 #include <system_error>
@@ -86,7 +89,8 @@ Result<void> check_folder(const fs::path& data) {
               : role.error();
 }
 
-Result<Backup> find_backup(const RestoreWish& wish, const std::optional<NodeId>& home) {
+Result<Backup> find_backup(const RestoreWish& wish, const FolderSurvey& folder) {
+  const auto& home = folder.home;
   if (std::error_code ignored; !wish.source.empty() && !fs::is_directory(wish.source, ignored)) {
     return read_backup(wish.source);
   }
@@ -97,7 +101,10 @@ Result<Backup> find_backup(const RestoreWish& wish, const std::optional<NodeId>&
   std::erase_if(folders,
                 [](const auto& each) { return !each.filename().native().starts_with("home-"); });
   folders.push_back(wish.source);
-  const auto listed = wish.source.empty() ? backups_of(wish.data) : list_backups(folders);
+  auto listed = wish.source.empty() ? backups_of(wish.data) : list_backups(folders);
+  if (wish.source.empty() && folder.is_sound()) {  // Its owner wants to go back in time.
+    std::ranges::stable_partition(listed, std::not_fn(&ListedBackup::follows_revocation));
+  }
   const auto place = (wish.source.empty() ? backup_folder(wish.data) : wish.source).string();
   auto backup = first_good_backup(listed, home);
   if (!backup && home && !wish.source.empty()) {
@@ -125,7 +132,8 @@ class Restoration {
       : wish_(wish),
         folder_(std::move(folder)),
         backup_(std::move(backup)),
-        plan_(plan_restore(folder_, backup_)) {}
+        plan_(plan_restore(folder_, backup_)),
+        revoked_(known_revocations(wish.data, backup_)) {}
 
   /// The caller holds the lock.
   Result<Sentences> run() {
@@ -138,7 +146,9 @@ class Restoration {
       abandon_replacement(wish_.data);
       return aside.error();
     }
-    renew_mark(wish_.data);
+    if (!is_copied_folder(wish_.data)) {  // The next start decides about a copy.
+      renew_mark(wish_.data);
+    }
     tell_lost_access();
     if (!aside.value().empty()) {
       told_.push_back(fmt::format("What was replaced is in {}.", aside.value().string()));
@@ -183,6 +193,14 @@ class Restoration {
     auto& log = *opened;
     home::GrantLog grants(access_stream);
     HEARTH_TRY(grants.recover(log.log()));
+    // The next start repeats the rest. These come now, so that the report below is true.
+    home::RevocationLedger ledger(home::RevocationPort{revoked_.entries});
+    home::RevocationLedger::Appends repeated;
+    HEARTH_TRY(ledger.recover(log.log()));
+    ledger.repeat_in(grants, repeated);
+    for (auto& append : repeated) {
+      HEARTH_TRY(log.append(std::move(append)));
+    }
     HEARTH_TRY_VALUE(trusted, log.log().last_sequence(trust_stream));
     const auto count = grants.credential_count();
     Result<void> done;
@@ -193,7 +211,8 @@ class Restoration {
     } else if (wish_.keeps_access) {
       told_.push_back(fmt::format(
           "Logins, links and app passwords kept: {}. Any that you revoked after this backup "
-          "works again: see `hearth login ls`, `hearth link ls` and `hearth app-password ls`.",
+          "works again, unless this computer or the backup folder knows of that: see `hearth login "
+          "ls`, `hearth link ls` and `hearth app-password ls`.",
           count));
     } else {
       done = log.append(grants.end_credentials());
@@ -222,7 +241,7 @@ class Restoration {
   /// A home that stays in its folder keeps the small files that are intact, which are the newer.
   Result<void> stage_files(const fs::path& staged) {
     auto files = backup_ ? backup_->files : HomeFiles();
-    if (plan_.is_move || is_copied_folder(wish_.data)) {
+    if (plan_.is_move || (is_copied_folder(wish_.data) && !plan_.current.contains(access_stream))) {
       replaced_.insert(replaced_.end(), {"mark", "copied"});
     }
     if (plan_.is_move) {
@@ -234,6 +253,10 @@ class Restoration {
     } else {
       std::erase_if(files, [this](const auto& file) { return !is_mended(file.first); });
       HEARTH_TRY(note_damaged_files(files));
+    }
+    if (!revoked_.entries.empty()) {
+      const auto text = revoked_.text();
+      files[revocations_file].assign(text.begin(), text.end());
     }
     for (const auto& [name, bytes] : files) {
       HEARTH_TRY(make_folder((staged / name).parent_path()));
@@ -347,6 +370,7 @@ class Restoration {
   FolderSurvey folder_;
   std::optional<Backup> backup_;
   RestorePlan plan_;
+  RevocationFile revoked_;
   std::vector<std::string> replaced_{"log"};
   Sentences told_;
 };
@@ -370,7 +394,7 @@ Result<std::optional<Backup>> backup_for(const RestoreWish& wish, const FolderSu
     return Error{ErrorCode::not_found,
                  wish.data.string() + " holds no home: name the backup to restore into it"};
   }
-  auto backup = find_backup(wish, folder.home);
+  auto backup = find_backup(wish, folder);
   if (!backup) {
     return backup.error();
   }

@@ -1,8 +1,10 @@
 #include "nodes/home/backup/restore_plan.hpp"
 
 #include "nodes/common/support/files/data_folder.hpp"
+#include "nodes/common/support/files/files.hpp"
 #include "nodes/common/support/text/time_text.hpp"
 #include "nodes/home/backup/folder_mark.hpp"
+#include "nodes/home/backup/revocation_record.hpp"
 
 #include <utility>
 
@@ -67,7 +69,10 @@ RestorePlan plan_restore(const FolderSurvey& folder, const std::optional<Backup>
   }
   if (is_copied_folder(folder.data)) {
     plan.current.erase(trust_stream);
-    plan.current.erase(access_stream);
+    // A copy that has a record keeps its credentials. Its next start completes or pauses them.
+    if (!is_there(folder.data / revocations_file)) {
+      plan.current.erase(access_stream);
+    }
   }
   return plan;
 }

@@ -16,7 +16,7 @@
 #include "nodes/home/api/api_server.hpp"
 #include "nodes/home/backup/daily_backup.hpp"
 #include "nodes/home/backup/disk_guard.hpp"
-#include "nodes/home/backup/folder_mark.hpp"
+#include "nodes/home/backup/revocation_record.hpp"
 #include "nodes/home/jellyfin/service.hpp"
 #include "nodes/home/lan/lan_routes.hpp"
 #include "nodes/home/local/local_source.hpp"
@@ -56,8 +56,9 @@ void show(Metrics& metrics, const home::StreamServerStats& stats) {
   metrics.set_counter("hearth_media_bytes_total", {}, static_cast<double>(stats.media_bytes));
 }
 
-HomeSettings settings_of(const HomeOptions& options) {
-  HomeSettings settings{options.name, {}};
+HomeSettings settings_of(const HomeOptions& options, home::RevocationPort revocations) {
+  HomeSettings settings{
+      .name = options.name, .media_folders = {}, .revocations = std::move(revocations)};
   settings.offline_grace = options.offline_grace;
   settings.library.index = index_port(options.node.data / "cache");
   for (const auto& folder : options.media) {
@@ -217,7 +218,10 @@ class HomeNode::Impl {
         data / "log", options_.node.is_log_read_only,
         backup::DiskGuard::Ports{[this](bool is_full) { input_.post(home::SetDiskFull{is_full}); },
                                  observer_.has_room}));
-    watch(std::make_shared<backup::CopyWatch>(data));
+    const auto record =
+        std::make_shared<backup::RevocationRecord>(data, options_.node.is_log_read_only);
+    revocations_ = record->port([this] { backups_->on_revocation(); });
+    watch(record);
     const auto backups = std::make_shared<backup::DailyBackup>(data, options_.backup_folder,
                                                                address_.id, stop_, process_->log());
     backups_ = backups.get();
@@ -268,7 +272,7 @@ class HomeNode::Impl {
       publish_url();
     });
     auto actors = https_->actors();
-    actors.push_back(watched_home_actor(process_->membership(), settings_of(options_),
+    actors.push_back(watched_home_actor(process_->membership(), settings_of(options_, revocations_),
                                         process_->clock(), {command, input_.spawned()},
                                         reachability, [this] { scanner_->note_use(); }));
     return process_->start(std::move(actors));
@@ -454,6 +458,7 @@ class HomeNode::Impl {
   std::shared_ptr<ConversionHealth> conversions_ = std::make_shared<ConversionHealth>();
   HealthMonitor folder_health_;             ///< The checks that the owner's app shows.
   backup::DailyBackup* backups_ = nullptr;  ///< Owned by `process_`.
+  home::RevocationPort revocations_;
   ActorInput<home::HomeExternal> input_;
   std::optional<home::StreamServer> streams_;
   std::optional<DirectPort> direct_;

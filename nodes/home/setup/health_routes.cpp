@@ -40,8 +40,8 @@ constexpr auto household_words = std::to_array<HouseholdWords>({
     {"disk", "The home's computer has run out of space, so nothing new is saved. Make room on it."},
     {"folders", "A disk with your media is missing. Connect it, and its files play again."},
     {"original",
-     "The home runs from a copy of its data, so phones and links that you have revoked may work "
-     "again. Revoke them again."},
+     "The home runs from a copy of its data, which may lack revocations. Check its phones and "
+     "links, and confirm the copy on its computer."},
     {"address", "The home's address on the wifi has changed, so some phones may not find it."},
     {"network",
      "The home has begun to serve a new network. If it is not yours, turn off the switch for "

@@ -398,7 +398,6 @@ TEST_F(Access, ExactlyTheGrantsOfAModelHoldThroughRandomChangesAndRestarts) {
   EXPECT_GE(snapshots, 2U);
 }
 
-// The expected values were computed with Python's hmac and hashlib from docs/dev/formats/access.md.
 TEST_F(Access, APersonManagesNothingAndHoldsOnlyAtTheHome) {
   AccessQuestion wanted{CreateAppPassword{"Phone", {" Ben "}}};
   EXPECT_EQ(code_of(ask(wanted, laptop)), ErrorCode::not_found);
@@ -445,15 +444,17 @@ TEST_F(Access, WhatALoginCreatedCanBeEndedAlsoAfterThatLogin) {
   EXPECT_TRUE(ask(showing(own)));
 }
 
-TEST_F(Access, AFullDiskRefusesChangesAndStillAdmits) {
+TEST_F(Access, AFullDiskRefusesChangesButAdmitsAndRevokes) {
   const auto login = sign_in();
   context.is_disk_full = true;
   const auto before = written;
-  EXPECT_EQ(code_of(ask(revoking(login))), ErrorCode::disk_full);
+  EXPECT_EQ(code_of(ask({CreateInvitation{}})), ErrorCode::disk_full);
   EXPECT_TRUE(ask(showing(login)));
   EXPECT_EQ(written, before);
+  EXPECT_TRUE(ask(revoking(login)) && !ask(showing(login)));
 }
 
+// The expected values were computed with Python's hmac and hashlib from docs/dev/formats/access.md.
 TEST(AccessFormat, IdsAndSecretsAreDerivedAsDocumented) {
   auto home = hearth::testing::identity_of(7);
   home.id = NodeId{{0xab, 0xcd}};

@@ -30,6 +30,7 @@ class AccessModelTest(unittest.TestCase):
     def test_nobody_gets_more_than_they_were_given_and_nothing_is_lost_unreported(self):
         # Chance seldom brings apps, so each story ends with some whose person loses folders.
         ending = ("limit", "app_password", "limit", "move", "remove_person")
+        ending += ("limit", "keep", "copy_folder", "revoke", "limit", "erase_person", "put_back")
         self.run_seeds(Household, sweep(1, 4), STEPS, ending)
 
     def test_every_work_that_has_a_file_has_its_history_and_nobody_gets_more(self):

@@ -34,9 +34,10 @@ class Stored:
     limits: dict = dataclasses.field(default_factory=dict)  # The roots of each person.
     lists: dict = dataclasses.field(default_factory=dict)  # Songs by (person, name of the list).
     marks: dict = dataclasses.field(default_factory=dict)  # By (person, work).
+    erasures: int = 0  # How many of `Household.erased` it has seen.
 
     def copy(self):
-        return Stored(*map(copy.copy, (self.credentials, self.limits, self.lists, self.marks)))
+        return Stored(*map(copy.copy, vars(self).values()))
 
 
 class Household:
@@ -44,13 +45,11 @@ class Household:
 
     def __init__(self, work, seed):
         self.work, self.chance, self.media = work, random.Random(seed), Media(work)
-        self.pc, self.server, self.laptop = (
-            Home(work / "pc"),
-            Machine(work / "server"),
-            Machine(work / "bob"),
-        )
+        self.pc = Home(work / "pc")
+        self.server, self.laptop = Machine(work / "server"), Machine(work / "bob")
         self.now, self.shares, self.backups = Stored(), set(), []
         self.users, self.friend, self.touched, self.share_folders = [], None, [], {}
+        self.copies, self.revoked, self.last_limits, self.erased = [], set(), {}, []
         self.ids, self.nodes = {}, {}  # The id of each node now, and the node of each id ever.
 
     def __enter__(self):
@@ -227,7 +226,7 @@ class Household:
         roots = tuple(dict.fromkeys(filter(None, chosen)))
         given = {"folders": [self.ids[root] for root in roots]} if roots else {"everything": True}
         self.pc.call("POST", "persons", {"name": name, "samePerson": True, **given}, 201)
-        self.now.limits[name] = roots or (self.media.root,)
+        self.now.limits[name] = self.last_limits[name] = roots or (self.media.root,)
         told = f"limit {name} to {roots or 'everything'}"
         return told if self.login_of(name) else f"{told}, and {self.sign_in(name)}"
 
@@ -333,6 +332,7 @@ class Household:
             return None
         self.pc.call("DELETE", f"{grant.kind}/{grant.id}", status=204)
         self.now.credentials.remove(grant)
+        self.revoked.add(grant)
         return f"revoke {grant.kind} {self.age(grant)}"
 
     def age(self, grant):
@@ -350,10 +350,26 @@ class Household:
             return None
         self.pc.call("DELETE", f"persons/{person['id']}", status=204)
         del self.now.limits[person["name"]]
-        self.now.credentials -= {
-            each for each in self.now.credentials if each.person == person["name"]
-        }
+        self.last_limits[person["name"]] = None
+        self.revoked |= {each for each in self.now.credentials if each.person == person["name"]}
+        self.now.credentials -= self.revoked
         return f"remove {person['name']}"
+
+    def erase_person(self):
+        if not (person := self.pick(sorted(self.now.limits))):
+            return None
+        self.pc.call("POST", "persons/erase", {"name": person}, 204)
+        self.erased.append(person)
+        self.keep_taken_away()
+        return f"erase the data of {person}"
+
+    def keep_taken_away(self):
+        """What was revoked, limited or erased stays so, however old the home's data is."""
+        now, erased = self.now, self.erased[self.now.erasures :]
+        now.limits = {name: self.last_limits[name] for name in now.limits if self.last_limits[name]}
+        now.credentials -= self.revoked
+        now.lists = {key: songs for key, songs in now.lists.items() if key[0] not in erased}
+        now.erasures = len(self.erased)
 
     # Personal data.
 
@@ -400,12 +416,33 @@ class Household:
         # The model gives up only what the command has told of.
         if "positions after" in said:
             self.now.lists, self.now.marks = dict(stored.lists), dict(stored.marks)
+            self.now.erasures = stored.erasures
         if "as they were earlier" in said or "stay as they were" not in said and not stored.limits:
             self.now.limits = dict(stored.limits)
         if "stay as they were" not in said:
             self.now.credentials = set(stored.credentials if flags else ())
+        self.keep_taken_away()
         self.start()
         return f"restore {file.stem}{'' if flags is None else f' into a new folder {flags}'}"
+
+    def copy_folder(self):
+        self.pc.stop()
+        folder = shutil.copytree(self.pc.data, self.work / f"copy {len(self.copies)}")
+        self.copies.append((folder, self.now.copy()))
+        self.start()
+        return f"make {folder.name}"
+
+    def put_back(self):
+        if not self.copies:
+            return self.copy_folder()
+        folder, stored = self.pick(self.copies)
+        self.pc.stop()
+        shutil.rmtree(self.pc.data)
+        shutil.copytree(folder, self.pc.data)
+        self.now = stored.copy()
+        self.keep_taken_away()
+        self.start()
+        return f"put back {folder.name}"
 
     def repair(self):
         self.start()  # This moves all that was logged into tables.
@@ -441,6 +478,9 @@ class Household:
         revoke: 1,
         unshare: 1,
         remove_person: 1,
+        erase_person: 1,
+        copy_folder: 1,
+        put_back: 2,
         keep: 5,
         back_up: 3,
         restart: 2,

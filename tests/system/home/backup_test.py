@@ -194,7 +194,7 @@ class RestoreTest(HomeTest):
 
 
 class CopyTest(HomeTest):
-    def test_a_folder_that_is_copied_back_is_noticed(self):
+    def test_a_folder_that_is_renamed_or_killed_is_no_copy(self):
         pc = self.live()
         pc.stop()
         pc.data = pc.data.rename(self.work / "renamed")
@@ -202,20 +202,6 @@ class CopyTest(HomeTest):
         pc.process.kill()
         pc.process.wait()
         self.assertEqual(pc.up().finding("original"), "")
-        ways = ('cp -a "$0/." "$1"', 'rm -r "$1"; cp -a "$0" "$1"',
-                'tar -C "$0" -c . | tar -C "$1" -x')
-        for way in sweep(ways[:1], ways):
-            with self.subTest(way):
-                pc.stop()
-                copy = shutil.copytree(pc.data, self.work / "copy")
-                pc.up().stop()
-                subprocess.run(["sh", "-ec", way, copy, pc.data], check=True)
-                shutil.rmtree(copy)
-                self.assertIn("revoked", pc.finding("original"))
-                pc.up().up().said("home.copied.*hearth login ls")
-                (pc.data / "copied").unlink()
-                wait_for("the check", lambda: '"original":true' in pc.admin("/readyz"))
-                self.assertEqual(pc.up().finding("original"), "")
 
     def test_a_copy_that_is_mixed_with_later_files_is_refused(self):
         pc = self.live()
@@ -227,12 +213,14 @@ class CopyTest(HomeTest):
         subprocess.run(["cp", "-a", f"{copy}/.", pc.data], check=True)
         self.assertRegex(pc.try_up(), "in the middle of the log.*copy it into an empty one")
 
-    def test_a_restore_does_not_trust_the_revocations_of_a_copy(self):
-        pc = self.live()
+    def test_a_restore_neither_ends_nor_resumes_the_access_of_a_moved_folder(self):
+        pc, new = self.live(), self.home("new")
         pc.stop()
-        pc.data = shutil.copytree(pc.data, self.work / "copy")
-        self.assertIn("ended: 3", pc.operate("backup", "restore"))
-        self.assertEqual(pc.up().finding("original"), "")
+        shutil.copytree(pc.data, new.data)
+        new.operate("backup", "restore")
+        self.assert_has(new.up(), self.early, kept=0)
+        new.operate("backup", "confirm")
+        self.assert_has(new, self.early, kept=3)
 
 
 if __name__ == "__main__":

@@ -9,11 +9,11 @@ import sys
 import unittest
 
 from cluster import wait_for
-from home.backup_site import HomeTest
+from home.revocations_test import FamilyTest
 from suite import long_only
 
 
-class FullDiskTest(HomeTest):
+class FullDiskTest(FamilyTest):
     def setUp(self):
         if "HEARTH_OWN_MOUNTS" not in os.environ:
             self.skipTest("it needs a mount namespace of its own")
@@ -66,6 +66,31 @@ class FullDiskTest(HomeTest):
                  lambda: 'hearth_health_check_ok{check="disk"} 0' in pc.admin("/metrics"))
         self.assertEqual(pc.log().count("node.ready"), 1)
         self.assert_recovers()
+
+    def test_taking_away_has_room_in_a_running_home(self):
+        pc = self.begin()
+        self.fill()
+        self.wait_for_queue(507)
+        self.take_away()
+        self.assert_taken_away(pc)
+        self.assert_taken_away(pc.up())
+
+    def test_taking_away_has_room_while_the_log_cannot_be_written(self):
+        pc = self.pc
+        pc.environment["XDG_STATE_HOME"] = str(self.disk / "state")
+        self.begin().stop()
+        self.fill()
+        pc.up().said("home.disk_full")
+        self.fill()
+        self.take_away()
+        self.assert_taken_away(pc)
+        pc.process.kill()
+        pc.process.wait()
+        self.fill()
+        self.assert_taken_away(pc.up())
+        (self.disk / "filler").unlink()
+        self.wait_for_queue(200)
+        self.assert_taken_away(pc.up().scanned())
 
     def test_a_write_that_fails_restarts_the_home_on_its_ports(self):
         # The disk is too small for RocksDB to reserve space for its write-ahead log.

@@ -61,7 +61,7 @@ async function forget(home: string, { entries }: Sitting): Promise<void> {
 
 async function clear(home: string): Promise<void> {
   const text = t(
-    "This also empties “Recent music”, and cannot be undone. Your queue, your places in unfinished works, your watched marks and your play counts stay. Smart playlists can still choose songs by when you last played them.",
+    "This also empties “Recent music”, and cannot be undone. Your queue, your places in unfinished works, your watched marks and your play counts stay.",
   );
   if (!(await confirm(t("Clear history"), text, t("Clear history")))) return;
   await send("DELETE", `${homePath(home)}/history`);
