@@ -362,7 +362,7 @@ Result<AccessCaller> HomeMachine::caller_with(const GrantId& grant, Instant now)
 /// Handles a request from a program at the home. A home that has stopped polling for revocations
 /// first catches up, if the request manages access or uses a credential or share link.
 void HomeMachine::take(const LocalQuestion& input, Instant now, HomeEffects& effects) {
-  const bool manages = std::holds_alternative<AccessQuestion>(*input.question);
+  const bool manages = manages_access(*input.question);
   if (manages || !input.grant.is_zero() || access_.is_link(sole_id(*input.question))) {
     stay_awake(now, effects);
     if (dormancy_.hold(input)) {

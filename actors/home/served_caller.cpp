@@ -44,6 +44,12 @@ Result<AccessCaller> served_by(const LibraryQuestion& question, AccessCaller cal
   return caller;
 }
 
+bool manages_access(const LibraryQuestion& question) {
+  const auto* access = std::get_if<AccessQuestion>(&question);
+  const auto* listing = access != nullptr ? access->as<ListGrants>() : nullptr;
+  return access != nullptr && (listing == nullptr || listing->kind != GrantKind::person);
+}
+
 LibraryScope common_scope(const LibraryScope& one, const LibraryScope& other) {
   if (one.is_all() || other.is_all()) {
     return one.is_all() ? other : one;

@@ -15,6 +15,10 @@ namespace hearth::home {
 [[nodiscard]] Result<AccessCaller> served_by(const LibraryQuestion& question, AccessCaller caller,
                                              const AccessMachine& access);
 
+/// Whether `question` is about access, of which a directory may have news. The list of persons is
+/// not: DLNA asks for it as long as a TV is on, which must not keep the home from going dormant.
+[[nodiscard]] bool manages_access(const LibraryQuestion& question);
+
 [[nodiscard]] LibraryScope common_scope(const LibraryScope& one, const LibraryScope& other);
 
 }  // namespace hearth::home

@@ -10,7 +10,7 @@ hearth_layer(cli FOLDER nodes/cli
     doctor/network_steps.cpp drain_commands.cpp drill_command.cpp edge_commands.cpp
     events/commands.cpp export/export_command.cpp export/export_text.cpp export/restore_command.cpp
     https/commands.cpp lan/item_lookup.cpp lan/lan_command.cpp lan/play_commands.cpp
-    lan/screen_commands.cpp outside_commands.cpp
+    lan/dlna_commands.cpp lan/screen_commands.cpp outside_commands.cpp
     lan/visit_commands.cpp library_access.cpp local_nodes.cpp node_commands.cpp node_status.cpp
     quota_command.cpp recovery/recover_command.cpp recovery/stopped_folder.cpp role_commands.cpp
     autostart_commands.cpp remembered_choices.cpp role_flags.cpp backup/commands.cpp

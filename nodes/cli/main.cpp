@@ -66,6 +66,7 @@ void add_commands(CLI::App& app, cli::Invocation& invocation) {
   cli::add_client_commands(app, invocation);
   cli::add_play_commands(app, invocation);
   cli::add_screen_commands(app, invocation);
+  cli::add_dlna_commands(app, invocation);
   cli::add_visit_commands(app, invocation);
   cli::add_outside_commands(app, invocation);
   cli::add_https_commands(app, invocation);

@@ -54,13 +54,15 @@ test("the phone adds a person, a second folder and a backup", async () => {
   await mia.context().close();
 });
 
-test("the phone switches DLNA, and is warned", async () => {
+test("the phone switches DLNA, and chooses what the family sees there", async () => {
   await go(own, "#/settings/dlna");
-  await says(own, "ignores persons' limits");
-  const answered = own.waitForResponse((answer) => answer.request().method() === "PUT");
   await own.getByLabel("Show the library to TVs").check();
-  assert.deepEqual(await (await answered).json(), { enabled: true });
+  await says(own, "DLNA shows nothing");
   await inspect(own, "dlna");
+  await own.getByLabel("They see everything").check();
+  const answered = own.waitForResponse((answer) => answer.request().method() === "PUT");
+  await button(own, "Save").click();
+  assert.deepEqual(await (await answered).json(), { enabled: true, everything: true, folders: [] });
 });
 
 test("the computer chooses the backup folder, and downloads and restores a backup", async () => {

@@ -98,6 +98,7 @@ ExitCode run_doctor(const DoctorFlags& flags) {
                              {"address", [&] { return media.address(); }},
                              {"network", [&] { return media.reported("network"); }},
                              {"dlna", [&] { return media.reported("dlna"); }},
+                             {"dlna-folders", [&] { return media.reported("dlna-folders"); }},
                              {"conversion", [&] { return media.reported("conversion"); }},
                              {"listing", [&] { return media.listing(); }},
                              {"first-byte", [&] { return media.first_byte(); }},

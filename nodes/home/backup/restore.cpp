@@ -321,8 +321,8 @@ class Restoration {
     };
     if (text_of("dlna").starts_with("on ")) {
       told_.emplace_back(
-          "DLNA shows the library to every device in this network, as at the time of the backup. "
-          "Its switch in Settings, or --dlna off, ends that.");
+          "DLNA shows the library to every device in the approved networks, as at the time of the "
+          "backup. Its switch in Settings, or --dlna off, ends that.");
     }
     if (!text_of("media_roots").empty()) {
       told_.emplace_back(

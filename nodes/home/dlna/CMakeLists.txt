@@ -16,9 +16,9 @@ hearth_layer(node_dlna FOLDER nodes/home/dlna
     content_directory.cpp m3u_lists.cpp media_server.cpp media_transfers.cpp service_control.cpp
     subscriptions.cpp tag_update.cpp
     lan_listeners.cpp library_access.cpp timed_source.cpp
-    permanent_server.cpp profile_check.cpp
+    approved_networks.cpp household.cpp permanent_server.cpp profile_check.cpp
   HEADERS glib_thread.hpp lan_interface.hpp media_server.hpp
-    permanent_server.hpp profile_check.hpp
+    approved_networks.hpp household.hpp permanent_server.hpp profile_check.hpp
   INTERNAL
     content_directory.hpp device_profile.hpp device_request.hpp didl_writer.hpp embedded_files.hpp
     event_delivery.hpp home_list.hpp lan_listeners.hpp library_access.hpp m3u_lists.hpp
@@ -27,5 +27,6 @@ hearth_layer(node_dlna FOLDER nodes/home/dlna
     ssdp_announcer.hpp subscriptions.hpp timed_source.hpp tree_search.hpp url_signer.hpp
     tag_update.hpp wire_text.hpp
   PUBLIC hearth::node_http hearth::node_media
-  PRIVATE hearth::input hearth::node_support fmt::fmt PkgConfig::DLNA_LIBRARIES)
+  PRIVATE hearth::input hearth::node_support fmt::fmt PkgConfig::DLNA_LIBRARIES
+    hearth::input_bounds nlohmann_json::nlohmann_json)
 hearth_embed(node_dlna dlna ${embedded})

@@ -1,17 +1,22 @@
 #include "nodes/home/dlna/lan_interface.hpp"
 
+#include "nodes/common/support/files/unique_fd.hpp"
+
 #include <algorithm>
 #include <arpa/inet.h>
 #include <array>
 #include <bit>
+#include <cstring>
 #include <fmt/format.h>
 #include <fstream>
 #include <ifaddrs.h>
 #include <memory>
 #include <net/if.h>
+#include <net/if_arp.h>
 #include <netinet/in.h>
 #include <set>
 #include <sstream>
+#include <sys/ioctl.h>
 
 namespace hearth::dlna {
 
@@ -85,6 +90,31 @@ std::vector<DefaultRoute> default_routes() {
     }
   }
   return routes;
+}
+
+std::string subnet_of(const LanInterface& lan) {
+  in_addr address{};
+  ::inet_pton(AF_INET, lan.address.c_str(), &address);
+  address.s_addr &= htonl(static_cast<std::uint32_t>(~0ULL << (32U - lan.prefix)));
+  std::array<char, INET_ADDRSTRLEN> text{};
+  ::inet_ntop(AF_INET, &address, text.data(), text.size());
+  return fmt::format("{}/{}", text.data(), lan.prefix);
+}
+
+std::string mac_of(const std::string& interface, const std::string& address) {
+  sockaddr_in peer{};
+  peer.sin_family = AF_INET;
+  ::inet_pton(AF_INET, address.c_str(), &peer.sin_addr);
+  arpreq request{};
+  std::memcpy(&request.arp_pa, &peer, sizeof peer);
+  interface.copy(request.arp_dev, sizeof request.arp_dev - 1);
+  const UniqueFd probe(::socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0));
+  if (::ioctl(probe.get(), SIOCGARP, &request) != 0 || (request.arp_flags & ATF_COM) == 0) {
+    return {};
+  }
+  std::array<std::uint8_t, 6> mac{};
+  std::memcpy(mac.data(), request.arp_ha.sa_data, mac.size());
+  return fmt::format("{:02x}", fmt::join(mac, ":"));
 }
 
 bool is_inner_bridge(const std::string& name) {

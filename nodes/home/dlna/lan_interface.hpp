@@ -34,6 +34,12 @@ struct DefaultRoute {
 /// By rising metric.
 [[nodiscard]] std::vector<DefaultRoute> default_routes();
 
+/// Such as "192.168.1.0/24".
+[[nodiscard]] std::string subnet_of(const LanInterface& lan);
+
+/// The MAC address in the kernel's neighbour table. Empty if there is none.
+[[nodiscard]] std::string mac_of(const std::string& interface, const std::string& address);
+
 /// Whether the interface leads only to this computer's containers or virtual machines.
 [[nodiscard]] bool is_inner_bridge(const std::string& name);
 

@@ -1,6 +1,7 @@
 #include "nodes/home/dlna/lan_listeners.hpp"
 
 #include "nodes/common/support/monitoring/logging.hpp"
+#include "nodes/home/dlna/approved_networks.hpp"
 #include "nodes/home/dlna/soap.hpp"
 
 #include <algorithm>
@@ -11,6 +12,12 @@ namespace hearth::dlna {
 
 void LanListeners::tick() {
   auto wanted = lan_interfaces(options_.interface);
+  std::size_t refused = 0;
+  if (auto* networks = options_.networks) {
+    networks->follow(wanted);
+    refused =
+        std::erase_if(wanted, [networks](auto& each) { return !networks->allows(each.address); });
+  }
   listeners_.remove_if(
       [&wanted](const auto& each) { return std::erase(wanted, each.served->interface) == 0; });
   for (const auto& each : listeners_) {
@@ -21,7 +28,8 @@ void LanListeners::tick() {
   for (const auto& interface : wanted) {
     open(interface);
   }
-  if (!std::exchange(was_empty_, listeners_.empty()) && was_empty_ && options_.announces) {
+  const bool is_empty = listeners_.empty() && refused == 0;
+  if (!std::exchange(was_empty_, is_empty) && is_empty && options_.announces) {
     logs::warning("dlna.waiting",
                   "the DLNA server waits for an interface with a LAN address (IPv4)",
                   {{"interface", options_.interface}});

@@ -3,6 +3,7 @@
 #include "messages/base/text.hpp"
 #include "nodes/common/http/problem.hpp"
 #include "nodes/common/support/monitoring/logging.hpp"
+#include "nodes/home/dlna/approved_networks.hpp"
 #include "nodes/home/dlna/didl_writer.hpp"
 #include "nodes/home/dlna/embedded_files.hpp"
 #include "nodes/home/dlna/lan_listeners.hpp"
@@ -80,7 +81,9 @@ class MediaServer::Impl {
   Result<std::string> m3u_url(const NodeId& home, const ItemId& container) {
     const auto all = interfaces();
     if (all.empty()) {
-      return Error{ErrorCode::unreachable, "this computer has no LAN address; connect it first"};
+      return Error{
+          ErrorCode::unreachable,
+          "this computer is in no approved network: connect it, or run `hearth network approve`"};
     }
     const auto path = lists_.add(home, container);
     return path ? all.front().url + path.value() : path;
@@ -93,6 +96,9 @@ class MediaServer::Impl {
       listeners_.announce_again();
     }
   }
+
+  void follow_networks() { listeners_.tick(); }
+  void end_streams() { transfers_.abort_all(); }
 
  private:
   void tick() {
@@ -109,7 +115,8 @@ class MediaServer::Impl {
 
   void handle(const http::ExchangePtr& exchange, const ServedInterface& at) {
     const auto& request = exchange->request();
-    if (!at.interface.contains(request.peer)) {
+    if (!at.interface.contains(request.peer) ||
+        (options_.networks != nullptr && !options_.networks->allows(at.interface.address))) {
       exchange->respond(http::problem(403, "not_allowed", "Only this subnet is served."));
       return;
     }
@@ -220,6 +227,14 @@ bool MediaServer::was_fetched(const ItemId& item) const {
 
 Result<std::string> MediaServer::m3u_url(const NodeId& home, const ItemId& container) {
   return impl_->m3u_url(home, container);
+}
+
+void MediaServer::follow_networks() {
+  impl_->follow_networks();
+}
+
+void MediaServer::end_streams() {
+  impl_->end_streams();
 }
 
 void MediaServer::refresh() {

@@ -20,6 +20,8 @@ namespace hearth::dlna {
 /// The port that the manual tells people to open in their firewall.
 inline constexpr std::uint16_t usual_port = 8200;
 
+class ApprovedNetworks;
+
 struct MediaServerOptions {
   std::string interface = "auto";  ///< As `lan_interfaces` takes it.
   std::uint16_t port = 0;          ///< If it is zero or taken, a free port is used.
@@ -38,6 +40,8 @@ struct MediaServerOptions {
   /// Is asked for every SOAP, subscription, media and M3U request and before every event, but not
   /// for descriptions and icons. Empty: everybody in the subnet. It must not destroy the server.
   std::function<bool(const std::string& address, const std::string& user_agent)> admit = {};
+  /// If set, only approved networks are served. It must outlive the server.
+  ApprovedNetworks* networks = nullptr;
 };
 
 /// What a control point knows about a renderer.
@@ -100,6 +104,10 @@ class MediaServer final {
   /// source's scope has changed, or when a device that was refused is now admitted.
   /// Once media has been served, there is an update event but no new announcement.
   void refresh();
+  /// Does at once what it does every second: it opens and closes listeners to match the networks.
+  void follow_networks();
+  /// Cuts the streams that are open. A device that is still allowed may ask for the rest.
+  void end_streams();
 
  private:
   class Impl;

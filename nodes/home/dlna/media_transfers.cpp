@@ -101,8 +101,8 @@ std::string time_range_text(const home::Rendition& rendition, std::uint64_t orig
 
 }  // namespace
 
-MediaTransfers::~MediaTransfers() {
-  for (const auto& weak : transfers_) {
+void MediaTransfers::abort_all() {
+  for (const auto& weak : std::exchange(transfers_, {})) {
     if (const auto transfer = weak.lock()) {
       transfer->abort();
     }

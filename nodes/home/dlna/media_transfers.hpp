@@ -20,9 +20,10 @@ class MediaTransfers {
       : loop_(loop), source_(source), library_(library), signer_(signer), profiles_(profiles) {}
   MediaTransfers(const MediaTransfers&) = delete;
   MediaTransfers& operator=(const MediaTransfers&) = delete;
-  /// Cuts the transfers in progress.
-  ~MediaTransfers();
+  ~MediaTransfers() { abort_all(); }
 
+  /// Cuts the transfers in progress.
+  void abort_all();
   void handle(const DeviceRequest& request);
   /// Whether any device has fetched something. It may still be playing that from its buffer.
   [[nodiscard]] bool has_served() const { return has_served_; }

@@ -1,6 +1,7 @@
 #include "nodes/home/dlna/page_cache.hpp"
 
 #include "messages/home/library_question.hpp"
+#include "messages/home/views.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -105,7 +106,9 @@ void PageCache::fetch(const ListQuery& list, Span span, const std::shared_ptr<Pa
         return;
       }
       // A page that was put together from several answers may mix revisions.
-      if (have == 0 && asked_at > cleared_at_) {
+      // The revision also misses that another person shows a playlist to the family, or stops.
+      if (have == 0 && asked_at > cleared_at_ &&
+          list.parent != home::view_id(home::View::playlists)) {
         pages_[key] = {page, asked_at};
         trim();
       }

@@ -5,25 +5,24 @@
 #include "nodes/common/support/monitoring/logging.hpp"
 
 #include <chrono>
+#include <fmt/format.h>
 #include <sstream>
 #include <utility>
 
 namespace hearth::dlna {
 
-PermanentServer::PermanentServer(http::EventLoop& loop, GlibThread& glib,
-                                 media::MediaSource& source, MediaServerOptions options,
+PermanentServer::PermanentServer(const Parts& parts, MediaServerOptions options,
                                  std::function<bool()> has_visit)
-    : loop_(loop),
-      glib_(glib),
-      source_(source),
-      options_(std::move(options)),
-      has_visit_(std::move(has_visit)) {}
+    : parts_(parts), options_(std::move(options)), has_visit_(std::move(has_visit)) {
+  options_.networks = &parts_.networks;
+}
 
 Result<void> PermanentServer::start(SettingSource source) {
   setting_ = std::move(source);
   const auto given = std::exchange(options_.interface, "auto");
   const bool is_recalled = setting_.fixed_by.empty() && recall();
   if (is_recalled && !setting_.is_flag) {
+    parts_.networks.choose(is_on_ ? interface() : "", ApprovedNetworks::Occasion::start);
     open_when_possible();
     if (is_on_ && !server_) {
       logs::warning("dlna.waiting", problem());
@@ -32,6 +31,7 @@ Result<void> PermanentServer::start(SettingSource source) {
   }
   is_on_ = !given.empty();
   options_.interface = is_on_ ? given : options_.interface;
+  parts_.networks.choose(given, ApprovedNetworks::Occasion::start);
   auto done = is_on_ ? open() : Result<void>();
   done = done && setting_.is_flag ? remember(is_on_) : done;
   return !done && done.error().code == ErrorCode::disk_full ? Result<void>() : done;
@@ -47,6 +47,9 @@ Result<void> PermanentServer::turn(bool is_on) {
   if (is_on && !check_interface(options_.interface)) {
     options_.interface = "auto";
   }
+  if (is_on) {
+    parts_.networks.choose(interface(), ApprovedNetworks::Occasion::request);
+  }
   auto done = is_on ? open() : Result<void>();
   if (done) {
     done = remember(is_on);
@@ -58,11 +61,52 @@ Result<void> PermanentServer::turn(bool is_on) {
   if (!is_on_) {
     timer_.reset();
     server_.reset();
+    parts_.networks.choose("", ApprovedNetworks::Occasion::request);
   }
   return done;
 }
 
+Result<void> PermanentServer::approve_networks() {
+  if (server_) {
+    server_->follow_networks();  // The network may be newer than the server's last look.
+  }
+  if (needs_approval() && has_visit_()) {
+    return Error{ErrorCode::in_use, "a visit shows only some folders to TVs: end it first"};
+  }
+  for (auto* networks : approvals_) {
+    HEARTH_TRY(networks->approve());
+  }
+  if (server_) {
+    server_->follow_networks();
+  }
+  return {};
+}
+
+Result<void> PermanentServer::forget_networks() {
+  Result<void> outcome;
+  for (auto* networks : approvals_) {
+    if (auto forgotten = networks->forget(); !forgotten) {
+      outcome = forgotten;
+    }
+  }
+  return outcome;
+}
+
+void PermanentServer::lacks_folders(const std::function<void(bool)>& done) const {
+  if (is_on_) {
+    parts_.household.lacks_choice(done);
+  } else {
+    done(false);
+  }
+}
+
 std::string PermanentServer::problem() const {
+  if (needs_approval()) {
+    return fmt::format(
+        "DLNA does not serve the network {}, because you have not approved it: if it is yours, "
+        "approve it in the app, or run `hearth network approve`",
+        parts_.networks.waiting());
+  }
   if (!is_on_ || (server_ && !server_->interfaces().empty())) {
     return {};
   }
@@ -73,7 +117,7 @@ std::string PermanentServer::problem() const {
 }
 
 Result<void> PermanentServer::open() {
-  auto started = MediaServer::start(loop_, glib_, source_, options_);
+  auto started = MediaServer::start(parts_.loop, parts_.glib, parts_.source, options_);
   if (!started) {
     return started.error();
   }
@@ -83,7 +127,7 @@ Result<void> PermanentServer::open() {
 
 void PermanentServer::open_when_possible() {
   if (is_on_ && !open()) {
-    timer_ = loop_.after(std::chrono::seconds(5), [this] { open_when_possible(); });
+    timer_ = parts_.loop.after(std::chrono::seconds(5), [this] { open_when_possible(); });
   }
 }
 

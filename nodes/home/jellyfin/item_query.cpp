@@ -3,6 +3,7 @@
 #include "messages/home/library_question.hpp"
 #include "messages/seal/random.hpp"
 #include "nodes/common/http/text.hpp"
+#include "nodes/home/jellyfin/item_filter.hpp"
 #include "nodes/home/media/film_versions.hpp"
 
 #include <algorithm>
@@ -69,7 +70,7 @@ Types wanted_types(Parameters& in, Types types) {
            has_word(filters, is_video || type == ItemType::song ? "isfolder" : "isnotfolder") ||
            (!media.empty() && !is_named_playlist && !has_word(media, is_video ? "video" : name));
   });
-  return in.flag("isMissing") == true ? Types() : types;
+  return types;
 }
 
 /// Apps ask for a mark in `filters`, or by a flag. Nothing has a mark and lacks it too.
@@ -181,8 +182,30 @@ void find_items(const CallPtr& call, const Source& source, const Call::OnItem& e
       .shuffles = shuffles,
       .selection = wanted};
   const auto limit = std::min(in.count("limit", answer_items_max), answer_items_max);
-  read_list(call, {source.parent, "", limit, options}, each, done,
-            std::string(http::trimmed(in.text("searchTerm"))));
+  const home::BrowseItems list{source.parent, "", limit, options};
+  const std::string words(http::trimmed(in.text("searchTerm")));
+  with_item_filter(call, [call, wanted, list, each, done, words](const ItemFilter& filter) {
+    if (filter.excludes_all) {
+      wanted->types.clear();
+    }
+    if (filter.tests.empty()) {
+      read_list(call, list, each, done, words);
+      return;
+    }
+    // The page and the total count only what passes, so the whole list is read.
+    auto whole = list;
+    whole.limit = UINT32_MAX;
+    const std::size_t start = std::exchange(whole.options.offset, 0);
+    const auto passed = std::make_shared<std::size_t>(0);
+    const auto take = [filter, each, passed, start,
+                       end = start + list.limit](const home::Item& item) {
+      if (filter.passes(item) && ++*passed > start && *passed <= end) {
+        each(item);
+      }
+    };
+    read_list(
+        call, whole, take, [passed, done](std::size_t /*total*/) { done(*passed); }, words);
+  });
 }
 
 void send_items(const CallPtr& call, const Source& source, Shape shape) {

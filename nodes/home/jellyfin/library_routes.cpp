@@ -2,6 +2,7 @@
 
 #include "actors/library/entries/tag_values.hpp"
 #include "actors/library/names/named_ids.hpp"
+#include "actors/library/names/text_folding.hpp"
 #include "messages/base/text.hpp"
 #include "messages/home/library_question.hpp"
 #include "nodes/home/jellyfin/item_dto.hpp"
@@ -167,11 +168,24 @@ Handler list_below(const char* types) {
   };
 }
 
+/// For the lists that only a whole library has. It is null if the request names no parent.
+const Library* parent_library(Call& call) {
+  const auto parent = call.id("parentId");
+  if (!parent.is_zero() && library_with(parent) == nullptr) {
+    call.in.reject("parentId must be a library here");
+  }
+  return library_with(parent);
+}
+
 Handler list_view(View view, ItemType type, Shape shape = Shape::page) {
   return [view, type, shape](const CallPtr& call) {
     call->in.set("includeItemTypes", "");
+    const auto* library = parent_library(*call);
+    const bool is_elsewhere = library != nullptr && library->view != View::albums;
     // Among all artists, the library finds the favourites without reading the others.
-    send_items(call, {view == View::artists ? ItemId{} : view_id(view), {type}, call->id("id")},
+    send_items(call,
+               {view == View::artists ? ItemId{} : view_id(view),
+                is_elsewhere ? Types() : Types{type}, call->id("id")},
                shape);
   };
 }
@@ -285,13 +299,25 @@ void with_facets(const CallPtr& call, const std::function<void(const Facets&)>& 
   }
 }
 
+/// A genre of films is no item, so it has only a name, and is nobody's favourite.
+bool is_wanted_genre(Parameters& in, const std::string& genre) {
+  const auto given = [&in](const char* filter) { return home::fold_letters(in.text(filter)); };
+  const auto name = home::fold_letters(genre);
+  return name.find(given("searchTerm")) != std::string::npos &&
+         name.starts_with(given("nameStartsWith")) && name >= given("nameStartsWithOrGreater") &&
+         (given("nameLessThan").empty() || name < given("nameLessThan")) &&
+         in.flag("isFavorite") != true;
+}
+
 void list_genres(const CallPtr& call) {
+  parent_library(*call);
   if (view_of_genres(*call) == View::genres) {
     list_view(View::genres, ItemType::genre)(call);
     return;
   }
   with_facets(call, [call](const Facets& facets) {
-    const auto& names = facets.genres;
+    auto names = facets.genres;
+    std::erase_if(names, [&call](const auto& name) { return !is_wanted_genre(call->in, name); });
     const std::size_t start = call->in.count("startIndex");
     const auto end = std::min(names.size(), start + call->in.count("limit", answer_items_max));
     auto items = Json::array();
@@ -303,6 +329,7 @@ void list_genres(const CallPtr& call) {
 }
 
 void list_years(const CallPtr& call) {
+  parent_library(*call);
   const auto years = std::make_shared<std::set<std::uint32_t>>();
   const auto view = view_of_genres(*call);
   for (const auto* name : {"includeItemTypes", "startIndex", "limit"}) {

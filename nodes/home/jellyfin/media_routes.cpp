@@ -9,6 +9,7 @@
 #include "nodes/home/jellyfin/item_query.hpp"
 #include "nodes/home/jellyfin/routes.hpp"
 #include "nodes/home/jellyfin/source_dto.hpp"
+#include "nodes/home/media/download.hpp"
 #include "nodes/home/media/encoding.hpp"
 #include "nodes/home/media/film_versions.hpp"
 #include "nodes/home/media/hls_playlist.hpp"
@@ -165,14 +166,16 @@ void send_picture(const CallPtr& call) {
   });
 }
 
+/// Apps also download from the routes from which they play a file as it is.
 void send_original(const CallPtr& call) {
-  serve(*call, call->item.id, {});
+  serve(*call, call->item.id, media::download_of(call->item).rendition);
 }
 
 void send_download(const CallPtr& call) {
+  const auto download = media::download_of(call->item);
   http::Fields fields;
-  fields.add("content-disposition", media::attachment_field(call->item.context.file_name));
-  serve(*call, call->item.id, {}, std::move(fields));
+  fields.add("content-disposition", media::attachment_field(download.file_name));
+  serve(*call, call->item.id, download.rendition, std::move(fields));
 }
 
 /// `container` lists what the app plays, as in "mp3,flac,m4a|aac".

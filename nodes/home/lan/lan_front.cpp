@@ -13,6 +13,7 @@
 #include <algorithm>
 #include <array>
 #include <fmt/format.h>
+#include <iterator>
 #include <nlohmann/json.hpp>
 #include <string_view>
 #include <tuple>
@@ -85,13 +86,16 @@ LanFront::LanFront(http::EventLoop& loop, LanChoice choice, Ports ports)
       choice_(std::move(choice)),
       ports_(std::move(ports)),
       last_interface_(last_interfaces_of(choice_)),
-      known_(std::make_shared<KnownAddress>(choice_.file.string() + "_address.json")),
+      networks_(choice_.file.string() + "_networks.json"),
+      known_(std::make_shared<KnownAddress>(choice_.file.string() + "_address.json", networks_)),
       port_(std::clamp(known_->known().port, usual_port, port_last)) {}
 
 Result<void> LanFront::start() {
   const bool is_flag = choice_.is_given && choice_.fixed_by.empty();
   auto saved = is_flag ? save_interfaces(choice_, choice_.interface) : Result<void>();
   if (saved) {
+    networks_.choose(choice_.is_on() ? choice_.interface : "",
+                     dlna::ApprovedNetworks::Occasion::start);
     follow_interfaces();
   }
   return saved;
@@ -105,6 +109,7 @@ Result<void> LanFront::choose(const std::string& interfaces) {
   if (choice_.is_on()) {
     last_interface_ = interfaces;
   }
+  networks_.choose(choice_.is_on() ? interfaces : "", dlna::ApprovedNetworks::Occasion::request);
   dropped_.clear();
   const auto wanted = look_up_interfaces();
   for (auto next = listeners_.begin(); next != listeners_.end();) {
@@ -189,6 +194,17 @@ void LanFront::follow_interfaces() {
 }
 
 void LanFront::follow_address(const std::vector<ServedAddress>& offered) {
+  // No router gives out the address of a container or a VPN.
+  const auto is_from_router = [this](const ServedAddress& each) {
+    return choice_.host.empty() && !each.is_vpn;
+  };
+  std::vector<dlna::LanInterface> lans;
+  for (const auto& [each, server] : listeners_) {
+    if (choice_.is_on() && is_from_router(each)) {
+      std::ranges::copy(dlna::lan_interfaces(each.address), std::back_inserter(lans));
+    }
+  }
+  networks_.follow(lans);
   if (url().empty()) {
     known_->compare({});
     return;
@@ -196,12 +212,8 @@ void LanFront::follow_address(const std::vector<ServedAddress>& offered) {
   const auto& known = known_->known().address;
   LanAddress current{last_interface_, {}, port_};
   for (const auto& each : offered) {
-    // No router gives out the address of a container or a VPN.
-    if (choice_.host.empty() && !each.is_vpn) {
-      current.networks.insert(each.subnet.address());
-      if (current.address.empty() || each.address == known) {
-        current.address = each.address;
-      }
+    if (is_from_router(each) && (current.address.empty() || each.address == known)) {
+      current.address = each.address;
     }
   }
   known_->compare(current);
@@ -286,7 +298,8 @@ std::string LanFront::origin_at(const ServedAddress& served) const {
 std::string LanFront::origin_for_neighbour(const std::string& peer) const {
   const auto address = AddressRange::parse(peer);
   for (const auto& [interface, server] : listeners_) {
-    if (address && !interface.is_vpn && interface.subnet.contains(*address)) {
+    if (address && !interface.is_vpn && interface.subnet.contains(*address) &&
+        (!choice_.host.empty() || networks_.allows(interface.address))) {
       return choice_.host.empty() ? fmt::format("http://{}:{}", interface.address, port_) : origin_;
     }
   }

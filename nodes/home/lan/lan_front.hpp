@@ -2,6 +2,7 @@
 
 #include "nodes/common/http/public_server.hpp"
 #include "nodes/home/api/api_server.hpp"
+#include "nodes/home/dlna/approved_networks.hpp"
 #include "nodes/home/lan/known_address.hpp"
 #include "nodes/home/lan/lan_choice.hpp"
 #include "nodes/home/lan/vpn.hpp"
@@ -55,6 +56,8 @@ class LanFront final {
   /// The link to a first run from another computer. Empty: there is none.
   [[nodiscard]] std::string setup_url() const;
   [[nodiscard]] const std::shared_ptr<KnownAddress>& known_address() const { return known_; }
+  /// Where TV apps that search are answered. All else needs a login, or leads to one.
+  [[nodiscard]] dlna::ApprovedNetworks& networks() { return networks_; }
   /// The chosen interfaces that have no address now.
   [[nodiscard]] const std::vector<std::string>& missing() const { return missing_; }
   /// Why it does not listen although it should, with the remedy.
@@ -84,6 +87,7 @@ class LanFront final {
   LanChoice choice_;
   Ports ports_;
   std::string last_interface_;  ///< Those on which it listens while it is off, or returns to.
+  dlna::ApprovedNetworks networks_;
   std::shared_ptr<KnownAddress> known_;
   std::uint16_t port_;
   std::list<Listener> listeners_;

@@ -79,7 +79,8 @@ void add_lan_routes(http::Router& router, LanFront& front) {
   });
   router.add({"DELETE", "/api/v1/lan/change"},
              [&front](const auto& exchange, const auto& /*values*/) {
-               const auto done = front.known_address()->accept();
+               auto done = front.known_address()->accept();
+               done = done ? front.networks().approve() : done;
                exchange->respond(done ? status_of(front) : http::problem_of(done.error()));
              });
 }

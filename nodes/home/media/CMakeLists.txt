@@ -14,7 +14,7 @@ hearth_layer(node_media FOLDER nodes/home/media
     reply_deadline.hpp grant_source.hpp lyrics.hpp
     play_rule.hpp progress_rule.hpp film_versions.hpp slow_films.hpp
     chapter_rule.hpp play_progress.hpp track_collector.hpp
-    archive_files.hpp byte_writer.hpp serve_archive.hpp zip_format.hpp
+    archive_files.hpp byte_writer.hpp download.hpp serve_archive.hpp zip_format.hpp
   INTERNAL media_response.hpp device_limits.hpp
   PUBLIC hearth::machines hearth::node_http
   PRIVATE fmt::fmt ZLIB::ZLIB)

@@ -99,7 +99,8 @@ Result<void> run_gateway(const GatewayOptions& options, StopSignals& stop) {
     metrics.count("hearth_http_refused_total", {{"reason", std::string(reason)}});
   };
   std::unique_ptr<LanServices> lan;
-  http.extend = LanServices::extension(lan, options.lan, process.identity(), "Hearth");
+  http.extend =
+      LanServices::extension(lan, options.lan, process.identity(), "Hearth", process.data());
   auto listening = gateway::Gateway::listen(std::move(http));
   if (!listening) {
     return listening.error();

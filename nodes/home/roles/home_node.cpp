@@ -299,7 +299,8 @@ class HomeNode::Impl {
     const jellyfin::Options tv_apps{options_.jellyfin_version, options_.node.data / "tv_apps"};
     api.handle_tv_app = jellyfin::make_handler(loop_, *source_, self, api.observer, tv_apps);
     api.lan_url = [this] { return phones_->url(); };
-    auto add_lan = LanServices::extension(lan_, options_.lan, self, "Hearth: " + options_.name);
+    auto add_lan = LanServices::extension(lan_, options_.lan, self, "Hearth: " + options_.name,
+                                          options_.node.data);
     api.extend = [this, add_lan](http::EventLoop& loop, media::MediaSource& source,
                                  http::Router& router, const gateway::Capabilities& capabilities) {
       https_->add_routes(router);
@@ -351,6 +352,7 @@ class HomeNode::Impl {
 
   void add_owner_routes(http::Router& local) {
     folder_health_.add(phones_->known_address());
+    lan_->dlna_server().approve_along(phones_->networks());
     const auto add = add_routes_({address_.id, loop_, *source_, *backups_, lan_->dlna_server(),
                                   folder_health_, observer_.ask_outside},
                                  local);

@@ -3,6 +3,7 @@
 #include "messages/seal/digest.hpp"
 #include "nodes/home/dlna/media_server.hpp"
 #include "nodes/home/renderer/renderer_routes.hpp"
+#include "nodes/home/setup/dlna_routes.hpp"
 #include "nodes/home/visit/visit_routes.hpp"
 
 #include <optional>
@@ -24,20 +25,28 @@ std::string dlna_url_secret(const seal::Identity& identity) {
 gateway::ApiExtension LanServices::extension(std::unique_ptr<LanServices>& started,
                                              const LanOptions& options,
                                              const seal::Identity& identity,
-                                             const std::string& name) {
+                                             const std::string& name,
+                                             const std::filesystem::path& data) {
   const dlna::MediaServerOptions serving{.interface = options.dlna,
                                          .port = dlna::usual_port,
                                          .name = name,
                                          .identity = to_text(identity.id),
                                          .url_secret = dlna_url_secret(identity),
                                          .profiles_file = options.dlna_profiles};
-  const dlna::SettingSource setting{options.dlna_file, options.dlna_fixed_by, options.is_dlna_flag};
-  return [&started, serving, setting](http::EventLoop& loop, media::MediaSource& source,
-                                      http::Router& router,
-                                      const gateway::Capabilities& capabilities) {
+  dlna::SettingSource setting{options.dlna_file, options.dlna_fixed_by, options.is_dlna_flag};
+  if (setting.file.empty() && setting.fixed_by.empty()) {
+    setting.fixed_by = "--dlna";
+  }
+  return [&started, serving, setting, data](http::EventLoop& loop, media::MediaSource& source,
+                                            http::Router& router,
+                                            const gateway::Capabilities& capabilities) {
     auto services = std::make_unique<LanServices>();
-    auto outcome = services->start(loop, source, serving, setting);
+    auto outcome = services->start(loop, source, serving, setting, data);
     if (outcome) {
+      // A home that remembers its switch has these among the routes by which it is looked after.
+      if (setting.file.empty() && services->server_->is_on()) {
+        setup::add_dlna_routes(router, *services->server_);
+      }
       visit::add_visit_routes(router, *services->visits_);
       renderer::add_renderer_routes(router, *services->renderers_, {.login = home::local_token()},
                                     &capabilities);
@@ -49,8 +58,18 @@ gateway::ApiExtension LanServices::extension(std::unique_ptr<LanServices>& start
 
 Result<void> LanServices::start(http::EventLoop& loop, media::MediaSource& source,
                                 const dlna::MediaServerOptions& options,
-                                const dlna::SettingSource& setting) {
-  server_.emplace(loop, glib_, source, options, [this] { return visits_->current() != nullptr; });
+                                const dlna::SettingSource& setting,
+                                const std::filesystem::path& data) {
+  networks_.emplace(data / "dlna_networks.json");
+  household_.emplace(loop, source, data / "dlna_folders.json", [this] {
+    if (auto* serving = server_->server()) {
+      serving->end_streams();
+      serving->refresh();
+    }
+  });
+  shown_.emplace(loop, source, *household_);
+  server_.emplace(dlna::PermanentServer::Parts{loop, glib_, *shown_, *household_, *networks_},
+                  options, [this] { return visits_->current() != nullptr; });
   if (auto started = server_->start(setting); !started) {
     return started;
   }
@@ -64,6 +83,7 @@ Result<void> LanServices::start(http::EventLoop& loop, media::MediaSource& sourc
   visit::VisitService::Options visiting;
   visiting.profiles_file = options.profiles_file;
   visiting.permanent = [this] { return server_->server(); };
+  visiting.permanent_source = &*shown_;
   // The search names the devices that wait, and spares the first `hearth play` its wait.
   visiting.on_started = [&discovery](const std::string& interface) {
     discovery.use_interface(interface);

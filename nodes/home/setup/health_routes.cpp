@@ -44,8 +44,8 @@ constexpr auto household_words = std::to_array<HouseholdWords>({
      "links, and confirm the copy on its computer."},
     {"address", "The home's address on the wifi has changed, so some phones may not find it."},
     {"network",
-     "The home has begun to serve a new network. If it is not yours, turn off the switch for "
-     "phones."},
+     "The home is in a network that you have not approved, so TVs do not find it there."},
+    {"dlna-folders", "DLNA shows nothing until you choose which folders the family sees there."},
     {"dlna", "TVs and radios cannot find the home. Check its network connection."},
     {"conversion", "The home's computer was too slow to convert a film while it played."},
     {"setup", "The first run is not finished. Finish it on the home's computer."},
@@ -140,11 +140,13 @@ void HealthRoutes::show(const http::ExchangePtr& exchange) {
         return OnDisk{is_found ? std::string() : folder_text(folder), choice_problems(data)};
       },
       [this, exchange](const OnDisk* disk) {
-        show_known(exchange, disk != nullptr ? *disk : OnDisk());
+        home_.dlna.lacks_folders([this, exchange, found = disk != nullptr ? *disk : OnDisk()](
+                                     bool lacks) { show_known(exchange, found, lacks); });
       });
 }
 
-void HealthRoutes::show_known(const http::ExchangePtr& exchange, const OnDisk& disk) const {
+void HealthRoutes::show_known(const http::ExchangePtr& exchange, const OnDisk& disk,
+                              bool lacks_dlna_folders) const {
   auto known = nlohmann::ordered_json::array();
   bool has_backup_failed = false;
   const auto upkeep = upkeep_.status();
@@ -165,7 +167,10 @@ void HealthRoutes::show_known(const http::ExchangePtr& exchange, const OnDisk& d
     known.push_back(finding_json("choices", problem));
   }
   if (const auto problem = home_.dlna.problem(); !problem.empty()) {
-    known.push_back(finding_json("dlna", problem));
+    known.push_back(finding_json(home_.dlna.needs_approval() ? "network" : "dlna", problem));
+  }
+  if (lacks_dlna_folders) {
+    known.push_back(finding_json("dlna-folders", dlna::no_folders_problem));
   }
   home_.library.show_scan(home_.id, [exchange, known, upkeep](const Result<home::ScanShown>& scan) {
     if (!scan) {

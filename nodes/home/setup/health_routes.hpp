@@ -28,7 +28,8 @@ class HealthRoutes final {
     std::vector<std::string> choices;
   };
 
-  void show_known(const http::ExchangePtr& exchange, const OnDisk& disk) const;
+  void show_known(const http::ExchangePtr& exchange, const OnDisk& disk,
+                  bool lacks_dlna_folders) const;
 
   RunningHome home_;
   HomeSetup& setup_;

@@ -2,8 +2,8 @@
 
 #include "nodes/home/api/account_thread.hpp"
 #include "nodes/home/api/json_body.hpp"
-#include "nodes/home/dlna/permanent_server.hpp"
 #include "nodes/home/setup/backup_routes.hpp"
+#include "nodes/home/setup/dlna_routes.hpp"
 #include "nodes/home/setup/folder_answers.hpp"
 #include "nodes/home/setup/health_routes.hpp"
 #include "nodes/home/setup/import_route.hpp"
@@ -91,31 +91,6 @@ class RootedFolderRoutes {
   gateway::AccountThread changes_;
 };
 
-http::Response dlna_response(const dlna::PermanentServer& dlna) {
-  nlohmann::ordered_json json{{"enabled", dlna.is_on()}};
-  for (const auto& [name, text] :
-       {std::pair{"fixedBy", dlna.fixed_by()}, std::pair{"problem", dlna.problem()}}) {
-    if (!text.empty()) {
-      json[name] = text;
-    }
-  }
-  return fresh_json(json);
-}
-
-http::Response switch_dlna(dlna::PermanentServer& dlna, const http::Request& request) {
-  const auto body =
-      gateway::json_body(request, {{"enabled", gateway::JsonMember::Type::flag, true}});
-  if (!body) {
-    return http::problem_of(body.error());
-  }
-  const bool is_on = body.value().at("enabled").get<bool>();
-  if (is_on != dlna.is_on() && !dlna.fixed_by().empty()) {
-    return refuse_fixed("dlna_fixed", dlna.fixed_by());
-  }
-  const auto done = dlna.turn(is_on);
-  return done ? dlna_response(dlna) : http::problem_of(done.error());
-}
-
 struct ManageRoutes {
   ManageRoutes(const RunningHome& home, HomeSetup& setup, Upkeep& upkeep)
       : dlna(home.dlna),
@@ -157,14 +132,7 @@ void add_manage_routes(http::Router& router, const std::shared_ptr<ManageRoutes>
   add("GET", "/local-databases", &ManageRoutes::databases, &DatabaseRoutes::suggest);
   add("POST", "/local-database-export", &ManageRoutes::databases, &DatabaseRoutes::read_anywhere);
   add("POST", "/database-export", &ManageRoutes::databases, &DatabaseRoutes::read_below_roots);
-  router.add({"GET", "/api/v1/manage/dlna"},
-             [routes](const auto& exchange, const auto& /*values*/) {
-               exchange->respond(dlna_response(routes->dlna));
-             });
-  router.add({"PUT", "/api/v1/manage/dlna"},
-             [routes](const auto& exchange, const auto& /*values*/) {
-               exchange->respond(switch_dlna(routes->dlna, exchange->request()));
-             });
+  add_dlna_routes(router, routes->dlna);
 }
 
 }  // namespace

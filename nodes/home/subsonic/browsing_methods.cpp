@@ -81,12 +81,14 @@ void send_indexes(const CallPtr& call, std::uint64_t since_ms, std::uint64_t sta
       files->add(child_of(call->format(), item));
     }
   };
-  read_list(call, {call->music_folder()}, {Span{}}, add, [call, folders, files, digest, since_ms] {
+  const auto& chosen = call->music_folders();
+  const auto top = chosen.size() == 1 ? chosen.front() : ItemId{};
+  read_list(call, {top}, {Span{}}, add, [call, folders, files, digest, since_ms] {
     LetterIndex index(call->format());
     for (const auto& [key, folder] : *folders) {
       index.add(folder.first, folder.second);
     }
-    auto& [seen, seen_at_ms] = call->user_state().indexes[call->music_folder()];
+    auto& [seen, seen_at_ms] = call->user_state().indexes[call->music_folders()];
     if (std::exchange(seen, *digest) != *digest || seen_at_ms == 0) {
       seen_at_ms = std::max(unix_now_ms(), seen_at_ms + 1);
     }
@@ -147,12 +149,10 @@ void send_artists(const CallPtr& call, const ItemVersion& version) {
 }
 
 void get_artists(const CallPtr& call) {
-  const auto& folder = call->music_folder();
-  const auto within = folder.is_zero() ? std::vector<ItemId>() : std::vector{folder};
   const auto on_view = [call](const home::ItemsPage& page) {
     send_artists(call, page.items.empty() ? ItemVersion{} : page.items.front().version);
   };
-  call->ask(home::ShowItem{home::view_id(home::View::artists), within}, on_view,
+  call->ask(home::ShowItem{home::view_id(home::View::artists), call->music_folders()}, on_view,
             Call::IfMissing::empty_page);
 }
 
@@ -182,7 +182,8 @@ void get_music_directory(const CallPtr& call) {
   const auto id = call->parameters().text("id");
   const bool is_root = id == to_text(ItemId{});
   if (is_root || (http::all_digits(id) && !id.empty() && !ItemId::parse(id))) {
-    find_music_folder(call, is_root ? "" : id, [call, id](const MusicFolder& found) {
+    find_music_folders(call, {is_root ? "" : id}, [call, id](const std::vector<MusicFolder>& all) {
+      const auto found = all.empty() ? MusicFolder{} : all.front();
       answer_with_members(call, found.folder,
                           call->element().text("id", id).text("name", found.name), shape);
     });

@@ -27,7 +27,7 @@ struct UserState {
   /// For each playlist: the digest of its entries, and when it last changed.
   std::map<ItemId, std::pair<std::uint64_t, std::int64_t>> playlists = {};
   /// The same for the index of each music folder.
-  std::map<ItemId, std::pair<std::uint64_t, std::int64_t>> indexes = {};
+  std::map<std::vector<ItemId>, std::pair<std::uint64_t, std::int64_t>> indexes = {};
 };
 
 /// The body of an answer to `getArtists`, which is long and seldom changes.
@@ -63,8 +63,8 @@ class Call final : public std::enable_shared_from_this<Call> {
   void admit(Caller caller) { caller_ = std::move(caller); }
   /// For methods whose URLs go to a player, which would take an error with 200 for media.
   void fail_by_status() { fails_by_status_ = true; }
-  /// Limits the lists of this call to a music folder.
-  void narrow_to(const ItemId& folder) { music_folder_ = folder; }
+  /// Limits the lists of this call to these music folders. None: the whole library.
+  void narrow_to(std::vector<ItemId> folders) { music_folders_ = std::move(folders); }
 
   [[nodiscard]] bool is_over() const { return is_over_; }
   [[nodiscard]] Parameters& parameters() { return parameters_; }
@@ -76,7 +76,7 @@ class Call final : public std::enable_shared_from_this<Call> {
   /// Of the last page that the home gave.
   [[nodiscard]] std::uint64_t revision() const { return revision_; }
   /// Zero: the whole library.
-  [[nodiscard]] const ItemId& music_folder() const { return music_folder_; }
+  [[nodiscard]] const std::vector<ItemId>& music_folders() const { return music_folders_; }
 
   [[nodiscard]] Format format() const { return format_; }
   [[nodiscard]] Element element() const { return Element(format_); }
@@ -118,7 +118,7 @@ class Call final : public std::enable_shared_from_this<Call> {
   Format format_ = Format::xml;
   std::string jsonp_callback_;
   Caller caller_;
-  ItemId music_folder_;
+  std::vector<ItemId> music_folders_;
   std::uint64_t revision_ = 0;
   bool fails_by_status_ = false;
   bool is_over_ = false;

@@ -55,7 +55,7 @@ class ListAnswer : public std::enable_shared_from_this<ListAnswer> {
   /// Audiobooks are drawn only from a genre or a music folder that the app has named.
   void send_random(const Listing& listing, const Filter& filter, std::uint32_t count) {
     const auto self = shared_from_this();
-    const Draw draw{count, !filter.genre.empty() || !call_->music_folder().is_zero(),
+    const Draw draw{count, !filter.genre.empty() || !call_->music_folders().empty(),
                     [self](const auto& items) { self->send_all(items); }};
     find_matches(call_, listing, filter, [self, listing, draw](const auto& spans) {
       read_random(self->call_, listing, spans, draw);

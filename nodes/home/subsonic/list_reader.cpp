@@ -22,9 +22,8 @@ home::LibraryQuestion question_for(const Call& call, const Listing& listing, Spa
                                   .ranks = !listing.query.empty() && listing.sort.empty(),
                                   .subject = listing.subject,
                                   .seed = listing.seed,
-                                  .only_filters = !call.music_folder().is_zero()};
-  const auto& folder = call.music_folder();
-  const auto within = folder.is_zero() ? std::vector<ItemId>() : std::vector{folder};
+                                  .only_filters = !call.music_folders().empty()};
+  const auto& within = call.music_folders();
   if (listing.query.empty()) {
     return home::BrowseItems{listing.parent, cursor, limit, options, within};
   }

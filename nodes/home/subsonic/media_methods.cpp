@@ -1,5 +1,6 @@
 // Streams, downloads and covers.
 
+#include "nodes/home/media/download.hpp"
 #include "nodes/home/media/key_frames.hpp"
 #include "nodes/home/media/serve_archive.hpp"
 #include "nodes/home/media/serve_media.hpp"
@@ -94,8 +95,11 @@ void download(const CallPtr& call) {
       return;
     }
     auto fields = call->common_fields();
-    fields.add("content-disposition", media::attachment_field(item.context.file_name));
-    serve_item(call, item, {}, std::move(fields));
+    const auto whole = media::download_of(item);
+    fields.add("content-disposition", media::attachment_field(whole.file_name));
+    media::Fetch fetch;
+    fetch.rendition = whole.rendition;
+    serve_item(call, item, fetch, std::move(fields));
   });
 }
 

@@ -3,6 +3,7 @@
 #include "messages/home/library_question.hpp"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 namespace hearth::subsonic {
@@ -36,21 +37,25 @@ void list_music_folders(const CallPtr& call,
   call->ask(home::BrowseItems{{}, {}, music_folders_max}, keep);
 }
 
-void find_music_folder(const CallPtr& call, std::string_view number,
-                       std::function<void(const MusicFolder&)> done) {
-  if (number.empty() || number == "-1" || number == "0" || number == "1") {
+void find_music_folders(const CallPtr& call, const std::vector<std::string_view>& numbers,
+                        std::function<void(const std::vector<MusicFolder>&)> done) {
+  std::set<std::string> wanted(numbers.begin(), numbers.end());
+  wanted.erase("");
+  if (wanted.empty() || wanted.contains("-1") || wanted.contains("0") || wanted.contains("1")) {
     done({});
     return;
   }
-  const auto choose = [call, wanted = std::string(number),
-                       found = std::move(done)](const std::vector<MusicFolder>& folders) {
-    const auto folder = std::ranges::find(
-        folders, wanted, [](const MusicFolder& each) { return std::to_string(each.number); });
-    if (folder != folders.end()) {
-      found(*folder);
-    } else {
+  const auto choose = [call, wanted, found = std::move(done)](std::vector<MusicFolder> folders) {
+    std::erase_if(folders, [&wanted](const MusicFolder& each) {
+      return !wanted.contains(std::to_string(each.number));
+    });
+    if (folders.size() < wanted.size()) {
       call->fail(Failure{FailureCode::not_found,
                          "No music folder has this id: choose another one in the app."});
+    } else if (folders.size() > home::within_max) {
+      call->fail(Failure{FailureCode::generic, "Choose at most 16 music folders, or all."});
+    } else {
+      found(folders);
     }
   };
   list_music_folders(call, choose);

@@ -23,9 +23,9 @@ struct MusicFolder {
 void list_music_folders(const CallPtr& call,
                         std::function<void(const std::vector<MusicFolder>&)> done);
 
-/// Finds the folder with this number, or answers "not found". No number, -1, 0 and 1 always stand
-/// for the whole library.
-void find_music_folder(const CallPtr& call, std::string_view number,
-                       std::function<void(const MusicFolder&)> done);
+/// Finds the folders with these numbers, or answers "not found". No number, -1, 0 and 1 always
+/// stand for the whole library, which gives an empty list.
+void find_music_folders(const CallPtr& call, const std::vector<std::string_view>& numbers,
+                        std::function<void(const std::vector<MusicFolder>&)> done);
 
 }  // namespace hearth::subsonic

@@ -2,6 +2,7 @@
 
 #include "actors/library/marks/personal_checks.hpp"
 #include "messages/base/names.hpp"
+#include "messages/base/text.hpp"
 #include "messages/home/library_question.hpp"
 #include "messages/home/views.hpp"
 #include "nodes/home/subsonic/entities.hpp"
@@ -135,6 +136,11 @@ void change_playlist(const CallPtr& call, const home::PersonalCommand& change,
 }
 
 void get_playlists(const CallPtr& call) {
+  if (const auto user = ascii_lower(call->parameters().text("username"));
+      !user.empty() && user != ascii_lower(call->caller().user)) {
+    call->fail(Failure{FailureCode::not_authorized, "An app can ask only about its own user."});
+    return;
+  }
   const auto playlists = std::make_shared<ElementList>(call->list("playlist"));
   const auto add = [call, playlists](const home::Item& playlist) {
     if (playlist.details.tag("media") != "photos") {

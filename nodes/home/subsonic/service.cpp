@@ -56,11 +56,13 @@ void authenticate_and_run(const ServiceState& service, const CallPtr& call, cons
     } else if (!call->is_over()) {
       call->exchange()->mark_authenticated();
       call->admit(caller.value());
-      find_music_folder(call, call->parameters().text("musicFolderId"),
-                        [call, method](const MusicFolder& chosen) {
-                          call->narrow_to(chosen.folder);
-                          method(call);
-                        });
+      const auto run = [call, method](const std::vector<MusicFolder>& chosen) {
+        std::vector<ItemId> ids(chosen.size());
+        std::ranges::transform(chosen, ids.begin(), &MusicFolder::folder);
+        call->narrow_to(std::move(ids));
+        method(call);
+      };
+      find_music_folders(call, call->parameters().texts("musicFolderId"), run);
     }
   });
 }

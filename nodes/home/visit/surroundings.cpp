@@ -1,38 +1,16 @@
 #include "nodes/home/visit/surroundings.hpp"
 
-#include "nodes/common/support/files/unique_fd.hpp"
 #include "nodes/common/support/text/time_text.hpp"
 
 #include <algorithm>
 #include <arpa/inet.h>
-#include <array>
 #include <chrono>
-#include <cstring>
 #include <ctime>
 #include <fmt/format.h>
-#include <net/if_arp.h>
-#include <sys/ioctl.h>
 #include <sys/socket.h>
 #include <vector>
 
 namespace hearth::visit {
-
-namespace {
-
-std::string dotted(in_addr address) {
-  std::array<char, INET_ADDRSTRLEN> text{};
-  ::inet_ntop(AF_INET, &address, text.data(), text.size());
-  return text.data();
-}
-
-std::string subnet_of(const dlna::LanInterface& lan) {
-  in_addr address{};
-  ::inet_pton(AF_INET, lan.address.c_str(), &address);
-  address.s_addr &= htonl(static_cast<std::uint32_t>(~0ULL << (32U - lan.prefix)));
-  return fmt::format("{}/{}", dotted(address), lan.prefix);
-}
-
-}  // namespace
 
 Moment current_moment() {
   using std::chrono::floor;
@@ -74,31 +52,15 @@ Network current_network(const dlna::LanInterface& lan) {
   Network network;
   for (const auto& each : dlna::lan_interfaces(lan.name)) {
     if (network.subnet.empty() || lan.contains(each.address)) {
-      network.subnet = subnet_of(each);
+      network.subnet = dlna::subnet_of(each);
     }
   }
   const auto routes = dlna::default_routes();
   if (const auto route = std::ranges::find(routes, lan.name, &dlna::DefaultRoute::interface);
       route != routes.end()) {
-    network.router_mac = mac_of(lan.name, route->router);
+    network.router_mac = dlna::mac_of(lan.name, route->router);
   }
   return network;
-}
-
-std::string mac_of(const std::string& interface, const std::string& address) {
-  sockaddr_in peer{};
-  peer.sin_family = AF_INET;
-  ::inet_pton(AF_INET, address.c_str(), &peer.sin_addr);
-  arpreq request{};
-  std::memcpy(&request.arp_pa, &peer, sizeof peer);
-  interface.copy(request.arp_dev, sizeof request.arp_dev - 1);
-  const UniqueFd probe(::socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0));
-  if (::ioctl(probe.get(), SIOCGARP, &request) != 0 || (request.arp_flags & ATF_COM) == 0) {
-    return {};
-  }
-  std::array<std::uint8_t, 6> mac{};
-  std::memcpy(mac.data(), request.arp_ha.sa_data, mac.size());
-  return fmt::format("{:02x}", fmt::join(mac, ":"));
 }
 
 bool is_ipv4(const std::string& text) {

@@ -17,9 +17,6 @@ namespace hearth::visit {
 /// The network that the interface of `lan` is in now.
 [[nodiscard]] Network current_network(const dlna::LanInterface& lan);
 
-/// The MAC address in the kernel's neighbour table. Empty if there is none.
-[[nodiscard]] std::string mac_of(const std::string& interface, const std::string& address);
-
 [[nodiscard]] bool is_ipv4(const std::string& text);
 
 }  // namespace hearth::visit

@@ -63,7 +63,7 @@ Result<dlna::LanInterface> VisitService::free_lan(const std::string& choice) {
     for (const auto& served : options_.permanent()->interfaces()) {
       if (served.interface.contains(lan.value().address)) {
         return Error{ErrorCode::in_use,
-                     fmt::format("--dlna already shows everything to every device on {}: restart "
+                     fmt::format("--dlna already shows the library to every device on {}: restart "
                                  "without it to show only a visit",
                                  served.interface.name)};
       }
@@ -122,7 +122,7 @@ bool VisitService::admit(const std::string& address, const std::string& user_age
   }
   visit_->policy.observe_time(
       current_moment());  // After a suspend, a request may precede the tick.
-  return visit_->policy.admit({address, mac_of(visit_->lan.name, address), user_agent});
+  return visit_->policy.admit({address, dlna::mac_of(visit_->lan.name, address), user_agent});
 }
 
 Result<void> VisitService::allow(const std::vector<std::string>& devices) {
@@ -193,6 +193,10 @@ void VisitService::m3u_url(const NodeId& home, const ItemId& container,
           "nothing serves this network: run `hearth visit start`, or start Hearth with --dlna"});
     } else if (!item && visit_ && kind_of(item.error().code) == ErrorKind::refused) {
       reply(Error{item.error().code, "this is outside the folders that the visit shows"});
+    } else if (!item && item.error().code == ErrorCode::item_unknown) {
+      reply(Error{ErrorCode::item_unknown,
+                  "DLNA does not show this: show the playlist to the family, or choose the folder "
+                  "with `hearth dlna on --folder`"});
     } else if (!item) {
       reply(item.error());
     } else if (item.value().kind != home::ItemKind::container) {
@@ -204,7 +208,7 @@ void VisitService::m3u_url(const NodeId& home, const ItemId& container,
   if (current() != nullptr) {
     narrowed_.reveal(container);
   }
-  (visit_ ? narrowed_ : whole_)
+  (visit_ ? narrowed_ : *options_.permanent_source)
       .show(home, container, media::with_deadline<home::Item>(loop_, on_item));
 }
 

@@ -45,6 +45,7 @@ class VisitService final {
     std::function<void()> on_ended;
     /// The name that the device at an address announces. Empty if it is unknown.
     std::function<std::string(const std::string& address)> announced_name;
+    media::MediaSource* permanent_source = nullptr;  ///< What the server of --dlna shows.
   };
 
   VisitService(http::EventLoop& loop, dlna::GlibThread& glib, media::MediaSource& source,

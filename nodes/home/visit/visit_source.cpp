@@ -91,7 +91,10 @@ void VisitSource::ask_without_private_data(const NodeId& home,
       return;
     }
     std::erase_if(page->items, [this](const home::Item& item) {
-      return item.collection == home::Collection::playlist && !revealed_.contains(item.id);
+      const bool is_shown =
+          revealed_.contains(item.id) ||
+          (shown_playlists_ == Playlists::of_the_family && item.context.playlist.is_shared);
+      return item.collection == home::Collection::playlist && !is_shown;
     });
     for (auto& item : page->items) {
       item.context.marks = {};
@@ -100,7 +103,8 @@ void VisitSource::ask_without_private_data(const NodeId& home,
         item.context = {};
         item.duration_ms = 0;
       }
-      if (item.kind == home::ItemKind::container &&
+      // A playlist may stop being shown.
+      if (item.kind == home::ItemKind::container && item.collection != home::Collection::playlist &&
           public_containers_.size() < public_containers_max) {
         public_containers_.insert(item.id);
       }

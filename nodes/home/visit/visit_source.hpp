@@ -19,8 +19,11 @@ using Scope = std::map<NodeId, std::vector<ItemId>>;
 /// favourites, history and positions, and it refuses changes and scans.
 class VisitSource final : public media::MediaSource {
  public:
+  enum class Playlists : std::uint8_t { none, of_the_family };
+
   /// It shows nothing at first, and must live for as long as the loop runs.
-  VisitSource(http::EventLoop& loop, media::MediaSource& whole) : loop_(loop), whole_(whole) {}
+  VisitSource(http::EventLoop& loop, media::MediaSource& whole, Playlists shown = Playlists::none)
+      : loop_(loop), whole_(whole), shown_playlists_(shown) {}
 
   /// Streams that are open go on. Their consumer has to end them.
   void set_scope(Scope scope);
@@ -48,6 +51,7 @@ class VisitSource final : public media::MediaSource {
 
   http::EventLoop& loop_;
   media::MediaSource& whole_;
+  Playlists shown_playlists_;
   Scope scope_;
   std::set<ItemId> revealed_;
   std::set<ItemId> public_containers_;  ///< Known not to be private. This saves a round trip.

@@ -261,6 +261,9 @@ class Lifecycle(DlnaTest):
             for address in ("192.168.7.1", "10.7.0.1"):
                 ip("address flush dev lan")
                 ip(f"address add {address}/24 dev lan")
+                if address == "10.7.0.1":  # Only the first network is approved by the flag.
+                    wait_for("the refusal", lambda: home.run("dlna", "status").get("needsApproval"))
+                    home.run("network", "approve")
                 server = scanned_server(self.demo_files, address)
                 url = server.item("Dawn").url
                 self.assertIn(f"//{address}:", url)

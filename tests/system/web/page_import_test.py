@@ -33,6 +33,7 @@ class PageImportTest(unittest.TestCase):
         home = self.enterContext(Home(work, "--dlna", "lo"))
         server = scanned_server(3)
         home.run("person", "add", "Ben", "--everything")
+        home.run("dlna", "on", "--everything")
         run_steps("import", login=re.search(r"Open (http://\S+)", home.log.read_text())[1],
                   data=work / "Library.xml")
         self.assertEqual(titles(server.browse(server.find("Playlists", "Best").id)),

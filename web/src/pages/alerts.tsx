@@ -1,13 +1,13 @@
 // What is wrong with the home, for its owner.
 
 import { mdiAlertCircleOutline } from "@mdi/js";
-import { get } from "../requests/client";
+import { get, send } from "../requests/client";
 import { fetchLinks, mayShare } from "../library/links";
 import type { HomeHealth, Link } from "../api/types";
 import { useLoad } from "../ui/use_load";
 import { checkedLinks, doubtsOf } from "../state/preferences";
 import { can, homeId } from "../state/session";
-import { Icon } from "../ui/controls";
+import { Button, Icon } from "../ui/controls";
 import { lazy } from "../ui/states";
 import { homeWords, t } from "../words/words";
 
@@ -16,6 +16,7 @@ const pageOfCheck: Record<string, string> = {
   "backup-disk": "backups",
   folders: "library",
   dlna: "dlna",
+  "dlna-folders": "dlna",
 };
 
 const LinkAlert = lazy(async () => (await import("./link_check")).LinkAlert);
@@ -41,6 +42,7 @@ export function HomeAlerts() {
   const news =
     summaries.get("replaced") ?? (version && t("Hearth {version} is available.", { version }));
   summaries.delete("replaced");
+  const approve = () => send("POST", "/manage/networks").then(health.reload);
   return (
     <>
       {news && (
@@ -53,6 +55,7 @@ export function HomeAlerts() {
         <div key={check} class="failure" role="alert">
           <Icon path={mdiAlertCircleOutline} />
           <p>{summary}</p>
+          {check === "network" && <Button onClick={approve}>{t("This network is mine")}</Button>}
           <a class="button" href={`#/settings/${pageOfCheck[check] ?? "health"}`}>
             {t("Details")}
           </a>

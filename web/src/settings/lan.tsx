@@ -48,13 +48,13 @@ export function AddressChange({ lan }: { lan: Load<LanStatus> }) {
   const { change, newNetwork } = lan.value ?? {};
   if (!change && !newNetwork) return null;
   const accept = async () => lan.set(await send<LanStatus>("DELETE", "/lan/change"));
+  const approve = () => send("POST", "/manage/networks").then(lan.reload);
   return (
     <>
       {newNetwork && <Failure error={sentence(newNetwork)} />}
+      {newNetwork && <Button onClick={approve}>{t("This network is mine")}</Button>}
       {change && <Failure error={sentence(change)} />}
-      <Button onClick={accept}>
-        {change ? t("Keep the new address") : t("This network is mine")}
-      </Button>
+      {change && <Button onClick={accept}>{t("Keep the new address")}</Button>}
     </>
   );
 }

@@ -29,6 +29,7 @@ async function whoSeesNewFolders(): Promise<string> {
     get<DlnaStatus>("/manage/dlna"),
   ]);
   const names = persons.filter(({ everything }) => everything).map(({ name }) => name);
+  const isOnDlna = dlna.enabled && (dlna.everything ?? persons.length === 0);
   return (
     (names.length > 0
       ? t(
@@ -36,7 +37,7 @@ async function whoSeesNewFolders(): Promise<string> {
           { names: names.join(", ") },
         )
       : t("A new folder is seen by you and any friend with whom you share the whole home.")) +
-    (dlna.enabled ? ` ${t("DLNA is on, so every device in the home's network sees it too.")}` : "")
+    (isOnDlna ? ` ${t("DLNA is on, so every device in the home's network sees it too.")}` : "")
   );
 }
 

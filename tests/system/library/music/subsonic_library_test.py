@@ -104,6 +104,16 @@ class SubsonicLibraryTest(SubsonicSite):
         cover = self.app.get("getArtist", id=self.artists["The Birches"])["coverArt"]
         self.assertEqual(probe(self.app.raw("getCoverArt", id=cover)[2])["video"]["width"], 48)
 
+    def test_several_music_folders_give_what_each_gives(self):
+        folders = [each["id"] for each in self.app.get("getMusicFolders")["musicFolder"]]
+        for kind in ("newest", "alphabeticalByName"):
+            each = [names(self.album_list(kind, musicFolderId=folder)) for folder in folders]
+            self.assertCountEqual(names(self.album_list(kind, musicFolderId=folders)),
+                                  each[0] + each[1])
+
+    def test_another_users_playlists_are_refused(self):
+        self.assertEqual(self.app.answer("getPlaylists", username="ben")["error"]["code"], 50)
+
     def test_each_media_folder_is_a_music_folder(self):
         folders = {each["name"]: each["id"]
                    for each in self.app.get("getMusicFolders")["musicFolder"]}

@@ -1,0 +1,62 @@
+#pragma once
+
+#include "messages/home/access_messages.hpp"
+#include "nodes/common/http/event_loop.hpp"
+#include "nodes/home/media/media_source.hpp"
+
+#include <filesystem>
+#include <functional>
+#include <map>
+#include <optional>
+
+namespace hearth::dlna {
+
+using ShownFolders = home::GivenFolders<ItemId>;
+
+/// Household knows what decides how much the permanent server shows: which homes have persons, and
+/// the folders that the owner has chosen for it. It must live for as long as the loop runs.
+class Household final {
+ public:
+  /// `whole` has the owner's rights. `on_change` is called when devices must look again.
+  Household(http::EventLoop& loop, media::MediaSource& whole, std::filesystem::path file,
+            std::function<void()> on_change);
+
+  /// Nothing: the owner has not chosen.
+  [[nodiscard]] const std::optional<ShownFolders>& choice() const { return choice_; }
+  /// Errors: `value_invalid`, `folder_unknown`, and those of writing.
+  void choose(const ShownFolders& wanted, const media::Reply<void>& reply);
+
+  /// Asks the home whether it has persons, unless `is_fresh`. It then replies inside the call.
+  void check(const NodeId& home, const media::Reply<void>& reply);
+  [[nodiscard]] bool is_fresh(const NodeId& home) const;
+  /// As of the last `check`. A home that has never answered may have some.
+  [[nodiscard]] bool has_persons(const NodeId& home) const;
+  /// Without a choice, it is everything for a household of one, and nothing for a family.
+  [[nodiscard]] ShownFolders shown_of(const NodeId& home) const;
+
+  /// Tells whether a home shows nothing, because it has persons and the owner has not chosen.
+  void lacks_choice(const std::function<void(bool)>& done);
+
+ private:
+  struct Persons {
+    bool has_any = false;
+    Instant asked_at = {};
+  };
+
+  void find_folder(const ItemId& id, const media::Reply<void>& reply);
+  void check_from(std::size_t next, const ShownFolders& wanted, const media::Reply<void>& reply);
+  [[nodiscard]] Result<void> save(const ShownFolders& wanted);
+
+  http::EventLoop& loop_;
+  media::MediaSource& whole_;
+  std::filesystem::path file_;
+  std::function<void()> on_change_;
+  std::optional<ShownFolders> choice_;
+  std::map<NodeId, Persons> persons_;
+};
+
+inline constexpr const char* no_folders_problem =
+    "DLNA shows nothing, because the home has persons and you have not chosen its folders: choose "
+    "them in the settings, or run `hearth dlna on` with --folder or --all-folders";
+
+}  // namespace hearth::dlna
