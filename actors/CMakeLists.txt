@@ -4,7 +4,7 @@ hearth_layer(machines FOLDER actors
   SOURCES
     access/access_machine.cpp access/credentials.cpp access/grant_log.cpp access/grant_rules.cpp
     access/viewers.cpp
-    access/persons.cpp access/proofs.cpp
+    access/hidden_place.cpp access/persons.cpp access/proofs.cpp
     access/login_requests.cpp access/rights.cpp access/screen_policy.cpp
     chain/account_chain.cpp chain/chain_follower.cpp
     client/account_decision.cpp client/client_homes.cpp client/client_machine.cpp
@@ -30,6 +30,7 @@ hearth_layer(machines FOLDER actors
     home/door_machine.cpp home/guest_accounts.cpp home/home_accounts.cpp home/home_machine.cpp
     home/home_parking.cpp home/home_requests.cpp home/id_salt.cpp home/lan_admission.cpp
     home/neighbourhood.cpp home/object_requests.cpp home/reachability.cpp home/served_caller.cpp
+    home/place_guard.cpp home/share_places.cpp
     home/stream_sender_machine.cpp home/super_peer_choice.cpp home/trust_machine.cpp
     home/unconfirmed_accounts.cpp home/waiting_questions.cpp home/playlist_links.cpp
     home/revocation_ledger.cpp
@@ -68,7 +69,7 @@ hearth_layer(machines FOLDER actors
     library/lists/given_files.cpp
     library/lists/index_file.cpp library/lists/item_context.cpp library/lists/library_items.cpp
     library/lists/library_lists.cpp library/lists/link_contents.cpp library/lists/link_proofs.cpp
-    library/lists/linked_item.cpp
+    library/lists/linked_item.cpp library/lists/link_offers.cpp
     library/lists/history_lists.cpp
     library/lists/list_search.cpp library/lists/marked_lists.cpp library/lists/music_context.cpp
     library/lists/music_lists.cpp library/lists/playlist_lists.cpp library/lists/playlist_names.cpp
@@ -117,7 +118,7 @@ hearth_layer(machines FOLDER actors
   HEADERS
     access/access_machine.hpp access/credentials.hpp access/grant_log.hpp access/grant_rules.hpp
     access/viewers.hpp
-    access/persons.hpp access/proofs.hpp
+    access/hidden_place.hpp access/persons.hpp access/proofs.hpp
     access/login_requests.hpp access/rights.hpp access/screen_policy.hpp
     chain/account_chain.hpp chain/chain_follower.hpp
     client/account_decision.hpp client/account_wishes.hpp client/client_machine.hpp
@@ -140,6 +141,7 @@ hearth_layer(machines FOLDER actors
     directory/share_book.hpp directory/suspension_book.hpp directory/usage_book.hpp
     directory/wake_rounds.hpp
     home/attachments.hpp home/client_sessions.hpp home/closing_page.hpp home/direct_access.hpp
+    home/place_guard.hpp home/share_places.hpp
     home/directory_schedule.hpp home/door_machine.hpp home/dormancy.hpp home/guest_accounts.hpp
     home/home_machine.hpp home/home_parking.hpp home/home_ports.hpp home/id_salt.hpp
     home/lan_admission.hpp home/neighbourhood.hpp home/object_requests.hpp home/reachability.hpp
@@ -184,6 +186,7 @@ hearth_layer(machines FOLDER actors
     library/lists/film_marks.hpp library/lists/followed_files.hpp library/lists/heirs.hpp
     library/lists/given_files.hpp
     library/lists/index_file.hpp library/lists/item_context.hpp library/lists/library_items.hpp
+    library/lists/link_offers.hpp
     library/lists/library_lists.hpp library/lists/link_contents.hpp library/lists/link_proofs.hpp
     library/lists/linked_item.hpp
     library/lists/history_lists.hpp library/lists/index_port.hpp

@@ -275,12 +275,12 @@ class AccessMachine::Impl {
       }
       link.creators = lineage_of(*app);
     }
-    link.expires_at_ms = expiry_of(link, command.lifetime_s);
-    link.hides_originals = command.hides_originals;
-    HEARTH_TRY_VALUE(item, step.context.find_item(command.item));
-    HEARTH_TRY(point_at(item, link));
+    HEARTH_TRY(make_link(command, step.context, link));
     return create(step.context.updated(link, true), {}, step);
   }
+
+  /// The home keeps the choice with its shares.
+  Result<Grants> decide(const SetSharePlace&, const AccessStep&) const { return Grants(); }
 
   Result<Grants> decide(const AmendLink& command, const AccessStep& step) {
     const auto link = listed_link(command.link, step);

@@ -64,6 +64,8 @@ struct AccessContext {
   std::function<void(Grant&)> add_findings = {};
   /// Whether the library keeps playlists, marks or history for this account.
   std::function<bool(const AccountId&)> has_data = [](const AccountId&) { return false; };
+  /// Whether the owner's item is a photo or a clip, or holds one.
+  std::function<bool(const ItemId&)> has_recordings = [](const ItemId&) { return true; };
 };
 
 /// AccessMachine decides who may create, use and revoke a home's grants, such as logins, share

@@ -121,17 +121,6 @@ Result<Grant> if_holding(const Grant* grant, const AccessContext& context) {
   return *grant;
 }
 
-bool may_tell_place(const StreamRequest& request, const Item& item) {
-  const auto format = request.rendition.format;
-  if (format == RenditionFormat::original) {
-    return request.part == StreamPart::art || item.kind != ItemKind::audio;
-  }
-  // Drones and dashcams write their position into subtitles.
-  return is_own_recording(item) &&
-         (format == RenditionFormat::webvtt || format == RenditionFormat::srt ||
-          request.rendition.burnt_subtitle);
-}
-
 std::vector<GrantId> lineage_of(const Grant& creator) {
   constexpr std::ptrdiff_t generations_max = 100;
   const auto& earlier = creator.creators;
@@ -160,7 +149,8 @@ bool may_ask(const AccessQuestion& question, const AccessCaller& caller, const G
   if (!rights.manages_grants() && !is_leaving && !continues_on_wifi(asking, question)) {
     return false;
   }
-  if (!rights.is_owner() && (changes_persons(question) || acts_for_person(question))) {
+  if (!rights.is_owner() &&
+      (changes_persons(question) || acts_for_person(question) || question.is<SetSharePlace>())) {
     return false;
   }
   const bool has_ended = !caller.grant.is_zero() && asking == nullptr;
@@ -188,11 +178,17 @@ Result<void> give_name(const std::string& name, Grant& grant) {
   return check_new_name(grant.name);
 }
 
-Result<void> point_at(const Item& item, Grant& link) {
+Result<void> make_link(const CreateLink& command, const AccessContext& context, Grant& link) {
+  HEARTH_TRY_VALUE(item, context.find_item(command.item));
   if (item.collection == Collection::view || item.collection == Collection::artist ||
       item.collection == Collection::genre || item.collection == Collection::month) {
     return Error{ErrorCode::value_invalid, "a link leads to a file, folder, album or playlist"};
   }
+  link.expires_at_ms = expiry_of(link, command.lifetime_s);
+  link.place = command.gives_originals ? PlaceRule::shown : PlaceRule::hidden;
+  // With this flag, a gateway of 0.9 offers rendered photos, but no film to download.
+  link.hides_originals =
+      !command.gives_originals && (command.hides_originals || context.has_recordings(item.id));
   link.item = item.id;
   link.extension = item.kind == ItemKind::container ? "" : item.extension;
   link.has_all_parts = !item.parts.empty() || item.details.film.part != 0;
@@ -286,7 +282,8 @@ bool is_change(const AccessQuestion& question) {
                      AmendLink, ConfirmLink, SetPerson, ErasePerson, AddTv, AddViewer, RemoveViewer,
                      RedeemInvitation> auto&) { return true; },
       [](const OneOf<ListGrants, ListViewers, CheckGrant, VerifyToken, VerifyPassword, VerifyItemId,
-                     RequestApproval, PollApproval, CollectApproval> auto&) { return false; }};
+                     RequestApproval, PollApproval, CollectApproval> auto&) { return false; },
+      [](const SetSharePlace& command) { return command.place == PlaceRule::shown; }};
   return std::visit(changes, question.command);
 }
 

@@ -5,7 +5,6 @@
 #include "messages/base/types.hpp"
 #include "messages/home/access_commands.hpp"
 #include "messages/home/item.hpp"
-#include "messages/home/stream_messages.hpp"
 
 #include <chrono>
 #include <cstddef>
@@ -37,9 +36,6 @@ inline constexpr Millis grant_use_period = std::chrono::hours(1);
 /// Returns `*grant` if it is not null and is valid now. Errors: see `AccessMachine::holding`.
 [[nodiscard]] Result<Grant> if_holding(const Grant* grant, const AccessContext& context);
 
-/// Whether the stream may contain GPS data, so a share link that hides originals must refuse it:
-/// original cover art, non-audio originals, and a home video's subtitles, even burnt in.
-[[nodiscard]] bool may_tell_place(const StreamRequest& request, const Item& item);
 /// The `creators` of a new grant: up to 99 of `creator`'s ancestors, oldest first, then `creator`.
 [[nodiscard]] std::vector<GrantId> lineage_of(const Grant& creator);
 /// Returns the items of the unexpired share links that also work outside the LAN.
@@ -57,8 +53,10 @@ inline constexpr Millis grant_use_period = std::chrono::hours(1);
 [[nodiscard]] Result<void> answer_request(const Grant& request, std::uint32_t lifetime_s,
                                           Grant& approved);
 
-/// Makes `link` share `item`. Error: `value_invalid` for a built-in list, artist, genre or month.
-[[nodiscard]] Result<void> point_at(const Item& item, Grant& link);
+/// Makes `link` what `command` asks for. Errors: those of `find_item`, and `value_invalid` for a
+/// built-in list, artist, genre or month.
+[[nodiscard]] Result<void> make_link(const CreateLink& command, const AccessContext& context,
+                                     Grant& link);
 /// Strips internal fields from `grants` before they go into a reply. For a listing or a change, it
 /// adds warnings about items that are gone and files that a share link refuses to serve.
 void prepare_for_answer(std::vector<Grant>& grants, const AccessQuestion& question,

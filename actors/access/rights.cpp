@@ -1,7 +1,5 @@
 #include "actors/access/rights.hpp"
 
-#include "messages/home/item.hpp"
-
 namespace hearth::home {
 
 namespace {
@@ -37,12 +35,6 @@ Rights rights_of(const Grant& grant) {
     case GrantKind::person: break;
   }
   return {};
-}
-
-bool is_own_recording(const Item& item) {
-  const auto role = item.details.film.role;
-  return item.kind == ItemKind::image || (item.kind == ItemKind::video && role != VideoRole::film &&
-                                          role != VideoRole::episode && role != VideoRole::extra);
 }
 
 }  // namespace hearth::home

@@ -36,8 +36,4 @@ struct Rights {
 /// Returns the rights of whoever holds `grant`. It does not verify the grant.
 [[nodiscard]] Rights rights_of(const Grant& grant);
 
-struct Item;
-/// Whether `item` is a photo, or a video that is no film, episode or extra, such as a home video.
-[[nodiscard]] bool is_own_recording(const Item& item);
-
 }  // namespace hearth::home

@@ -6,6 +6,7 @@
 #include "actors/access/viewers.hpp"
 #include "actors/home/closing_page.hpp"
 #include "actors/home/home_machine.hpp"
+#include "actors/home/place_guard.hpp"
 #include "actors/home/served_caller.hpp"
 #include "actors/library/library_machine.hpp"
 #include "actors/runtime/answer_header.hpp"
@@ -129,6 +130,63 @@ void HomeMachine::repeat_revocations(HomeEffects& effects) {
   revocations_.repeat(access_.grants(), *library_, effects);
 }
 
+// ---- where photos and clips were taken ----
+
+/// A friend gets a file whole if any of their shares that holds it gives the originals.
+PlaceGuard HomeMachine::guard_for(const AccessCaller& caller, Instant now) const {
+  if (caller.account.is_zero()) {
+    return {library_->store()};
+  }
+  GivenFolders<FolderId> whole;
+  auto shares = trust_.shares(time_.at(now));
+  for (const auto& each : shares[caller.account]) {
+    if (share_places_.of(each.number) != PlaceRule::hidden) {
+      whole.is_everything = whole.is_everything || each.granted.folder.is_zero();
+      whole.some.push_back(each.granted.folder);
+    }
+  }
+  return {library_->store(), whole.is_everything ? Withheld::nothing : Withheld::recordings,
+          library_->scope_of(whole)};
+}
+
+/// The choice may arrive before the event that grants the share.
+AccessShown HomeMachine::set_share_place(const SetSharePlace& command, HomeEffects& effects) {
+  if (command.place != PlaceRule::unstated) {
+    effects.appends.push_back(
+        {trust_stream, 0, {}, {share_places_.set(command.share, command.place)}, {}, 0});
+  }
+  const auto place = share_places_.of(command.share);
+  const bool is_to_come = place == PlaceRule::unstated && command.share > trust_.chain().length();
+  return {{Grant{.place = is_to_come ? PlaceRule::hidden : place}}};
+}
+
+/// The links and shares of earlier releases get what they lack before a run, or one that was put
+/// off, adds any file. A link to a playlist, which has no folders, must learn of a restore by then.
+void HomeMachine::complete_earlier_grants(Instant now, HomeEffects& effects) {
+  auto context = access_context(now);
+  context.updated = [this](const Grant& stored, bool /*is_approved*/) {
+    const auto link = with_place_rule(stored, *library_);
+    const auto& reach = link.reach;
+    const bool is_due = !reach.has_files || (reach.folders.empty() && reach.work == Work{});
+    return is_due ? library_->updated(link, false) : link;
+  };
+  access_.note_contents(context, effects.appends);
+  const auto& store = library_->store();
+  for (const auto& [grantee, shares] : trust_.shares(WallTime{})) {
+    for (const auto& each : shares) {
+      if (share_places_.of(each.number) != PlaceRule::unstated) {
+        continue;
+      }
+      const auto scope = library_->scope_of({each.granted.folder.is_zero(), {each.granted.folder}});
+      auto files = store.slots();
+      std::erase_if(files, [&](Slot file) { return !store.is_in(scope, file); });
+      const bool is_shown = has_recordings(files, store, /*with_covers=*/true);
+      auto row = share_places_.set(each.number, is_shown ? PlaceRule::shown : PlaceRule::hidden);
+      effects.appends.push_back({trust_stream, 0, {}, {std::move(row)}, {}, 0});
+    }
+  }
+}
+
 // ---- following the chains ----
 
 void HomeMachine::ask_directory(Instant now, HomeEffects& effects) {
@@ -245,6 +303,7 @@ void HomeMachine::trust(const std::vector<TrustEvent>& events, HomeEffects& effe
   for (const auto& event : events) {
     const auto before = trust_.devices();
     const auto shares_before = share_count();
+    const auto known = trust_.chain().length();
     if (auto applied = trust_.apply(event); !applied) {
       effects.stop = applied.error();  // it was verified a moment ago
       return;
@@ -253,6 +312,13 @@ void HomeMachine::trust(const std::vector<TrustEvent>& events, HomeEffects& effe
     has_revoked = has_revoked || after.size() < before.size() || share_count() < shares_before;
     end_streams(before, after, effects);
     effects.appends.push_back({trust_stream, 0, {encode(event)}, {}, {}, 0});
+    for (const auto& [grantee, shares] : trust_.shares(WallTime{})) {
+      for (const auto& each : shares) {
+        if (each.number > known && share_places_.of(each.number) == PlaceRule::unstated) {
+          effects.appends.back().rows.push_back(share_places_.set(each.number, PlaceRule::hidden));
+        }
+      }
+    }
     if (const auto* forgotten = std::get_if<directory::AccountForgotten>(&event)) {
       unconfirmed_.remove(forgotten->account, effects.appends);
     }

@@ -93,8 +93,8 @@ Result<void> HomeMachine::recover(const storage::LogReader& log) {
   if (auto replayed = log.replay(trust_stream, 0, visit); !replayed) {
     return replayed;
   }
-  for (auto recovered : {unconfirmed_.recover(log), lan_.recover(log), access_.recover(log),
-                         revocations_.recover(log)}) {
+  for (auto recovered : {unconfirmed_.recover(log), share_places_.recover(log), lan_.recover(log),
+                         access_.recover(log), revocations_.recover(log)}) {
     if (!recovered) {
       return recovered;
     }
@@ -155,16 +155,8 @@ HomeEffects HomeMachine::step(const HomeExternal& input, Instant now) {
 void HomeMachine::pass_to_library(const ScanInput& input, Instant now, HomeEffects& effects) {
   const auto* disk = std::get_if<SetDiskFull>(&input);
   const bool has_room = disk != nullptr ? !disk->is_full : !library_->is_disk_full();
-  // A link of an earlier version gets its contents before a run, or one that was put off, begins.
-  // One to a playlist, which has no folders, must learn of a restore by then.
   if (has_room && (disk != nullptr || std::holds_alternative<ScanWalked>(input))) {
-    auto context = access_context(now);
-    context.updated = [this](const Grant& link, bool /*is_approved*/) {
-      const auto& reach = link.reach;
-      const bool is_due = !reach.has_files || (reach.folders.empty() && reach.work == Work{});
-      return is_due ? library_->updated(link, false) : link;
-    };
-    access_.note_contents(context, effects.appends);
+    complete_earlier_grants(now, effects);
   }
   if (const auto moved = library_->take(input, clock_.now(), effects); !moved.empty()) {
     cut_moved(moved, now, effects);

@@ -14,6 +14,7 @@
 #include "actors/home/lan_admission.hpp"
 #include "actors/home/object_requests.hpp"
 #include "actors/home/revocation_ledger.hpp"
+#include "actors/home/share_places.hpp"
 #include "actors/home/trust_machine.hpp"
 #include "actors/home/unconfirmed_accounts.hpp"
 #include "actors/home/waiting_questions.hpp"
@@ -32,6 +33,7 @@
 namespace hearth::home {
 
 class LibraryMachine;
+struct PlaceGuard;
 
 using HomeEffects = Effects<HomeCommand>;
 
@@ -161,6 +163,10 @@ class HomeMachine {
   [[nodiscard]] GivenFolders<FolderId> folders_for(const NodeId& client, Instant now) const;
   [[nodiscard]] Standing standing_of(const Grant& grant, Instant now) const;
   void repeat_revocations(HomeEffects& effects);
+  [[nodiscard]] PlaceGuard guard_for(const AccessCaller& caller, Instant now) const;
+  AccessShown set_share_place(const SetSharePlace& command, HomeEffects& effects);
+  void complete_earlier_grants(Instant now, HomeEffects& effects);
+  Result<Envelope> new_ticket(const Asker& asker, const Header& header, Instant now);
   void ask_directory(Instant now, HomeEffects& effects);
   void on_page(const directory::ChainPage& page, const NodeId& from, Instant now,
                HomeEffects& effects);
@@ -193,7 +199,6 @@ class HomeMachine {
                                  const Result<LibraryQuestion>& question, Instant now,
                                  HomeEffects& effects);
   [[nodiscard]] Result<Envelope> describe(const Header& header, bool is_guest) const;
-  Result<Envelope> new_ticket(const Asker& asker, const Header& header, Instant now);
   Result<Envelope> on_tunnel(const Asker& asker, const Header& header, const Envelope& request,
                              Instant now, HomeEffects& effects);
   Result<Envelope> on_dial(const Asker& asker, const Header& header, const Envelope& request,
@@ -224,6 +229,7 @@ class HomeMachine {
   ServerTime time_;
   TrustMachine trust_;
   UnconfirmedAccounts unconfirmed_;
+  SharePlaces share_places_;
   std::unique_ptr<LibraryMachine> library_;  ///< Only the home's sources see its state.
   AccessMachine access_;
   RevocationLedger revocations_{config_.revocations};

@@ -3,6 +3,7 @@
 #include "actors/access/credentials.hpp"
 #include "actors/access/grant_rules.hpp"
 #include "actors/home/home_machine.hpp"
+#include "actors/home/place_guard.hpp"
 #include "actors/home/playlist_links.hpp"
 #include "actors/home/served_caller.hpp"
 #include "actors/library/library_machine.hpp"
@@ -330,7 +331,10 @@ AccessContext HomeMachine::access_context(Instant now) const {
         grant.lost = library_->lost_by(grant);
         grant.doubts = library_->doubts(grant, family_scopes());
       },
-      [this](const AccountId& id) { return !library_->personal().log().of(id).is_empty(); }};
+      [this](const AccountId& id) { return !library_->personal().log().of(id).is_empty(); },
+      [this](const ItemId& id) {
+        return has_recordings(library_->files_of(id), library_->store(), /*with_covers=*/false);
+      }};
 }
 
 AccessCaller HomeMachine::caller_of(const NodeId& client) const {
@@ -414,6 +418,9 @@ Result<LibraryAnswer> HomeMachine::answer_caller(const AccessCaller& caller,
         return Error{ErrorCode::not_found, "there is no such person, and no data of one"};
       }
     }
+    if (const auto* choice = manage->as<SetSharePlace>(); choice != nullptr && shown) {
+      shown = set_share_place(*choice, effects);
+    }
     if (shown && changes_persons(*manage)) {
       warm_persons(now);
     }
@@ -428,13 +435,15 @@ Result<LibraryAnswer> HomeMachine::answer_caller(const AccessCaller& caller,
       caller.rights.is_owner() && asker.scope.is_all() && access_.is_link(id)) {
     HEARTH_TRY_VALUE(link, access_.holding(id, access_context(now)));
     HEARTH_TRY_VALUE(linked, library_->open_link(link, caller.knows_cards, family_scopes()));
-    return library_answer(linked.answer(question));
+    const PlaceGuard guard{library_->store(), withheld_by(link)};
+    return guard.describe(question, library_answer(linked.answer(question)));
   }
+  const auto guard = guard_for(caller, now);
   if (std::holds_alternative<PersonalChange>(question)) {
-    return recorded(
-        PlaylistLinks{*library_, access_, access_context(now)}.change(question, asker, effects));
+    const PlaylistLinks links{*library_, access_, access_context(now)};
+    return recorded(guard.describe(question, links.change(question, asker, effects)));
   }
-  return library_->answer(question, asker, effects);
+  return guard.describe(question, library_->answer(question, asker, effects));
 }
 
 FoundStream HomeMachine::locate(const Result<AccessCaller>& caller, const StreamRequest& request,
@@ -451,7 +460,8 @@ FoundStream HomeMachine::locate(const Result<AccessCaller>& caller, const Stream
   const auto id = sole_id(request.within);
   const bool knows_cards = caller.value().knows_cards;
   if (!caller.value().rights.is_owner() || !scope.is_all() || !access_.is_link(id)) {
-    return library_->find(request, scope, knows_cards);
+    return guard_for(caller.value(), now)
+        .admit(request, library_->find(request, scope, knows_cards));
   }
   const auto link = access_.holding(id, access_context(now));
   if (!link) {
@@ -465,11 +475,7 @@ FoundStream HomeMachine::locate(const Result<AccessCaller>& caller, const Stream
   unnarrowed.within.clear();
   auto found = library_->find(unnarrowed, linked.value().scope_for(request.item),
                               linked.value().knows_cards(), linked.value().approved());
-  if (link.value().hides_originals && found.header.error == 0 &&
-      may_tell_place(request, found.source.item)) {
-    return refusal({ErrorCode::not_allowed, ""});
-  }
-  return found;
+  return PlaceGuard{library_->store(), withheld_by(link.value())}.admit(request, std::move(found));
 }
 
 ObjectRequests::Locate HomeMachine::object_locator(Instant now) const {

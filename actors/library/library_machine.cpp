@@ -172,6 +172,13 @@ Grant LibraryMachine::with_due_proofs(Grant link, const LibraryItems& items) {
   return link;
 }
 
+std::vector<Slot> LibraryMachine::files_of(const ItemId& root) const {
+  const auto view = view_for_links();
+  const auto items = index_.items(view);
+  const auto ref = items.find(root);
+  return ref ? files_below(*ref, items) : std::vector<Slot>();
+}
+
 LibraryScope LibraryMachine::scope_of(const GivenFolders<FolderId>& given) const {
   if (given.is_everything) {
     return LibraryScope::all();

@@ -71,6 +71,7 @@ class LibraryMachine {
   [[nodiscard]] std::vector<ItemId> moved_out_of(const LibraryScope& scope,
                                                  std::vector<ItemId> moved) const;
 
+  [[nodiscard]] const CatalogueStore& store() const { return catalogue_.store(); }
   [[nodiscard]] const PersonalLibrary& personal() const { return personal_; }
   [[nodiscard]] bool is_disk_full() const { return is_disk_full_; }
   /// What the library knows of it: the account is another's.
@@ -120,6 +121,8 @@ class LibraryMachine {
   /// See `LinkUpdates`. `work` then has those files read again whose proof the link lacks.
   [[nodiscard]] Grant updated(const Grant& link, bool is_approved, Arrivals* arrivals = nullptr);
   [[nodiscard]] Grant edited(const Grant& link, const std::vector<ItemId>& before);
+  /// The files and folders at or below the owner's item `root`. Empty if there is no such item.
+  [[nodiscard]] std::vector<Slot> files_of(const ItemId& root) const;
   /// Those since the last call.
   [[nodiscard]] Arrivals take_arrivals() { return std::exchange(arrivals_, {}); }
   /// Empty unless the owner has such a playlist.

@@ -8,6 +8,7 @@
 #include "messages/home/history_step.hpp"
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <variant>
 #include <vector>
@@ -58,10 +59,12 @@ struct ApproveCode {
   friend bool operator==(const ApproveCode&, const ApproveCode&) = default;
 };
 
+/// The link hides where photos and clips were taken, unless it `gives_originals`.
 struct CreateLink {
   ItemId item = {};
   std::uint32_t lifetime_s = 0;  ///< Zero: unlimited.
-  bool hides_originals = false;
+  bool hides_originals = false;  ///< A home of 0.9 hides the place only if this is set.
+  bool gives_originals = false;
   friend bool operator==(const CreateLink&, const CreateLink&) = default;
 };
 
@@ -79,6 +82,27 @@ struct ConfirmLink {
   std::uint32_t digest = 0;
   friend bool operator==(const ConfirmLink&, const ConfirmLink&) = default;
 };
+
+/// Decides whether a share with another account hides the place. The answer is one grant that has
+/// only the share's `place`. A home of 0.9 refuses the command as malformed.
+struct SetSharePlace {
+  std::uint32_t share = 0;                ///< Its number in the account's chain.
+  PlaceRule place = PlaceRule::unstated;  ///< Unstated: it stays as it is.
+  friend bool operator==(const SetSharePlace&, const SetSharePlace&) = default;
+};
+
+/// Without `originals`, the command only asks.
+[[nodiscard]] inline SetSharePlace share_choice(std::uint64_t number,
+                                                std::optional<bool> originals) {
+  const auto place = originals == true ? PlaceRule::shown : PlaceRule::hidden;
+  return {static_cast<std::uint32_t>(number), originals ? place : PlaceRule::unstated};
+}
+
+/// Reads the answer to `SetSharePlace`.
+[[nodiscard]] inline std::optional<bool> gives_originals(const AccessShown& answer) {
+  return answer.grants.empty() ? std::nullopt
+                               : std::optional(answer.grants.front().place != PlaceRule::hidden);
+}
 
 /// Adds a person, or replaces the folders of one who exists.
 struct SetPerson {
@@ -185,7 +209,8 @@ struct AccessCommand
     : std::variant<ListGrants, RevokeGrant, CreateInvitation, CreateAppPassword, ApproveCode,
                    CreateLink, AmendLink, ConfirmLink, SetPerson, ErasePerson, AddTv, ListViewers,
                    AddViewer, RemoveViewer, CheckGrant, VerifyToken, VerifyPassword, VerifyItemId,
-                   RedeemInvitation, RequestApproval, PollApproval, CollectApproval> {
+                   RedeemInvitation, RequestApproval, PollApproval, CollectApproval,
+                   SetSharePlace> {
   using variant::variant;
   HEARTH_DECLARE_SPECIAL_MEMBERS(AccessCommand);
 };

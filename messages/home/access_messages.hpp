@@ -26,6 +26,14 @@ enum class GrantKind : std::uint8_t {
   screen = 6,        ///< The household's TV. It has a person, and holds only in the LAN.
 };
 
+/// Whether a link or a share tells where photos and clips were taken. Numbers are stored.
+enum class PlaceRule : std::uint8_t {
+  unstated = 0,  ///< Release 0.9 or an earlier one has stored it, or has answered.
+  shown = 1,     ///< It gives the originals.
+  hidden = 2,
+  hidden_since_upgrade = 3,  ///< It was `unstated`, and had no photo or clip yet.
+};
+
 inline constexpr std::size_t person_folders_max = 64;
 inline constexpr std::size_t shown_grants_max = 2000;
 inline constexpr std::size_t link_contents_max = 32;
@@ -120,8 +128,10 @@ struct Grant {
   bool has_all_parts = false;
   LinkReach reach = {};    ///< Of a link, and never in answers.
   LinkDoubts doubts = {};  ///< Of a link, and only in answers.
-  /// Of a link: it gives photos and videos only as the home renders them, never as their files.
+  /// Of a link: release 0.9 gives its pictures and videos only as the home renders them. So does
+  /// this one while `place` is unstated. The link's secret depends on it.
   bool hides_originals = false;
+  PlaceRule place = PlaceRule::unstated;  ///< Of a link. Read it with `withheld_by`.
   friend bool operator==(const Grant&, const Grant&) = default;
 };
 

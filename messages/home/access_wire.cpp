@@ -53,6 +53,12 @@ struct AccessWriter {
     wire.item = command.item;
     wire.lifetime_s = command.lifetime_s;
     wire.hides_originals = command.hides_originals;
+    wire.place = command.gives_originals ? PlaceRule::shown : PlaceRule::unstated;
+  }
+  void operator()(const SetSharePlace& command) const {
+    name(AccessAction::share, GrantKind::link);
+    wire.digest = command.share;
+    wire.place = command.place;
   }
   void operator()(const AmendLink& command) const {
     name(amend, GrantKind::link, command.link);
@@ -143,7 +149,8 @@ Result<AccessCommand> wire_creation(const ManageAccess& wire) {
       if (!wire.person.empty()) {
         return Error{ErrorCode::value_invalid, "a link belongs to no person"};
       }
-      return {CreateLink{wire.item, wire.lifetime_s, wire.hides_originals}};
+      return {CreateLink{wire.item, wire.lifetime_s, wire.hides_originals,
+                         wire.place == PlaceRule::shown}};
     case GrantKind::app_password: return {CreateAppPassword{wire.name, holder}};
     case GrantKind::invitation: return {CreateInvitation{holder}};
     case GrantKind::person: return {SetPerson{wire.person, wire.folders, wire.with_created}};
@@ -189,6 +196,7 @@ Result<AccessCommand> wire_command(const ManageAccess& wire) {
     case collect: return {CollectApproval{wire.grant, wire.secret, is_for_app}};
     case amend: return {AmendLink{wire.grant, wire.name, wire.lifetime_s}};
     case confirm: return {ConfirmLink{wire.grant, wire.digest}};
+    case AccessAction::share: return {SetSharePlace{wire.digest, wire.place}};
     case erase: break;
   }
   return {ErasePerson{wire.person}};

@@ -24,6 +24,7 @@ enum class AccessAction : std::uint8_t {
   amend = 9,
   erase = 10,
   confirm = 11,
+  share = 12,
 };
 
 /// ManageAccess is the form in which an `AccessQuestion` travels. What a field means depends on the
@@ -46,6 +47,7 @@ struct ManageAccess {
   bool with_created = false;
   std::uint32_t digest = 0;
   bool hides_originals = false;
+  PlaceRule place = PlaceRule::unstated;
   friend bool operator==(const ManageAccess&, const ManageAccess&) = default;
 };
 

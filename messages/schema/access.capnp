@@ -17,6 +17,13 @@ enum GrantKind {
   screen @6;
 }
 
+enum PlaceRule {
+  unstated @0;
+  shown @1;
+  hidden @2;
+  hiddenSinceUpgrade @3;
+}
+
 struct ContentMark {
   fingerprint @0 :UInt64;
   sound @1 :UInt32;
@@ -96,6 +103,7 @@ struct Grant {
   reach @18 :LinkReach $Codec.omitEmpty;
   doubts @19 :LinkDoubts $Codec.omitEmpty;
   hidesOriginals @20 :Bool;
+  place @21 :PlaceRule;
 }
 
 enum AccessAction {
@@ -111,6 +119,7 @@ enum AccessAction {
   amend @9;
   erase @10;
   confirm @11;
+  share @12;
 }
 
 struct ManageAccess $Codec.message {
@@ -130,6 +139,7 @@ struct ManageAccess $Codec.message {
   withCreated @13 :Bool;
   digest @14 :UInt32;
   hidesOriginals @15 :Bool;
+  place @16 :PlaceRule;
 }
 
 struct AccessShown $Codec.message {

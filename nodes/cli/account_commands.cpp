@@ -76,10 +76,13 @@ void add_share_commands(CLI::App& app, Invocation& invocation, const Flags& flag
   auto* share =
       add(*shares, invocation, flags, "create",
           "Let another account see and play a folder, or a whole home", account::create_share);
-  share->add_option("place", flags->place, "HOME, or HOME:FOLDER with / between folders")
+  share->add_option("place", flags->place, "HOME:FOLDER with / between folders, or HOME")
       ->required();
   share->add_option("--to", flags->grantee, "Name of the other account")->required();
   share->add_option("--expires", flags->expires, "When it ends: 90m, 12h, 30d, 8w [never]");
+  share->add_flag("--everything", flags->everything, "Share the whole home, and no single folder");
+  share->add_flag("--originals", flags->originals,
+                  "Give photos and clips as their files, which can tell where they were taken");
   share->add_flag("--yes,-y", flags->yes, "Share without a question");
   add(*shares, invocation, flags, "ls", "List what is shared, and what others share with you",
       account::list_shares);

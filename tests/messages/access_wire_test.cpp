@@ -20,7 +20,7 @@ std::vector<AccessCommand> draw_access_commands(DrawnFields& draw) {
   const GrantHolder holder{draw.text(), draw.ids(), draw.flag()};
   return {ListGrants{kind}, RevokeGrant{kind, draw.id(), draw.flag()}, CreateInvitation{holder},
           CreateAppPassword{draw.text(), holder}, ApproveCode{draw.text(), holder, draw.below(9)},
-          CreateLink{draw.id(), draw.below(9), draw.flag()},
+          CreateLink{draw.id(), draw.below(9), draw.flag(), draw.flag()},
           AmendLink{draw.id(), draw.text(), draw.below(9)}, ConfirmLink{draw.id(), draw.below(9)},
           SetPerson{draw.text(), draw.ids(), draw.flag()}, ErasePerson{draw.text()},
           AddTv{draw.text(), holder}, ListViewers{draw.id()}, AddViewer{draw.id()},
@@ -31,7 +31,8 @@ std::vector<AccessCommand> draw_access_commands(DrawnFields& draw) {
           RedeemInvitation{draw.id(), draw.text(), draw.text()},
           RequestApproval{draw.text(), draw.text(), draw.flag(), draw.text()},
           PollApproval{draw.id(), draw.text()},
-          CollectApproval{draw.id(), draw.text(), draw.flag()}};
+          CollectApproval{draw.id(), draw.text(), draw.flag()},
+          SetSharePlace{draw.below(9), static_cast<PlaceRule>(draw.below(3))}};
 }
 
 TEST(AccessWire, EveryCommandComesBackFromItsBytesAndNeverFromTheLan) {

@@ -229,6 +229,10 @@ TEST(Golden, VersionFiveOfGrantsHasTheBytesItAlwaysHad) {
   expect_golden("access_files", home::AccessChanged{{{.reach = reach, .hides_originals = true}}});
 }
 
+TEST(Golden, ThePlaceRuleOfALinkHasTheBytesItAlwaysHad) {
+  expect_golden("access_place", home::AccessChanged{{{.place = home::PlaceRule::hidden}}});
+}
+
 TEST(Golden, VersionSixOfGrantsHasTheBytesItAlwaysHad) {
   const home::LinkReach reach{.has_files = true, .files = {{.fingerprint = 1, .proof = 2}}};
   expect_golden("access_proofs", home::AccessChanged{{{.contents = {{1, 0, 2}}, .reach = reach}}});

@@ -121,7 +121,7 @@ test("an album with a link says so, and what is added to it can be taken back", 
 
 test("the start screen shows what a link withholds, and a tap allows only that", async () => {
   const { id } = await newAlbum("Papers", bay, scan);
-  const { url } = await ask<Link>(page, `${home}/links`, "POST", { item: id });
+  const { url } = await ask<Link>(page, `${home}/links`, "POST", { item: id, originals: true });
   const file = `${site.media}/Scans/Scan.jpg`;
   copyFileSync(`${site.media}/../Private.jpg`, file);
   await rescan();

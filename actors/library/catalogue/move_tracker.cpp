@@ -79,6 +79,12 @@ bool is_other_folder(const FileSeen& found, const StoredEntry& listed,
   return has_inode ? 2 * kept <= files : kept == 0;
 }
 
+/// Whether the file has kept its sound or its picture, so that only its tags have changed.
+bool has_only_new_tags(const StoredEntry& listed, const FileProbed& found) {
+  return listed.proof != 0 && found.proof != 0 ? listed.proof == found.proof
+                                               : listed.sound != 0 && listed.sound == found.sound;
+}
+
 /// Gives `copy` the id and the added date of `original`, which may already be deleted.
 void replace_copy(const GoneItem& original, Slot copy, const CatalogueStore& store,
                   const WriteEvent& write) {
@@ -253,6 +259,9 @@ ItemId MoveTracker::identify(std::uint64_t run, const FileProbed& probed,
   if (is_alike && store.at(occupant).disk.key == file.disk.key) {
     return store.at(occupant).id;
   }
+  if (is_alike && has_only_new_tags(store.at(occupant), probed)) {
+    return_folder_ids(runs_[run], file, store, write);
+  }
   // Entries from earlier releases have no fingerprint, and are matched by size and mtime.
   std::vector traces{trace_at(file.folder, file.path, file.disk.key,
                               file.is_folder ? 0 : stable_hash(file.size, file.mtime_ns))};
@@ -290,6 +299,10 @@ ItemId MoveTracker::identify(std::uint64_t run, const FileProbed& probed,
       file.is_folder && best.is_tied && !best.likeness.place && !is_inode_key(file.disk.key);
   const auto id = best.id.is_zero() || is_guess ? unused_id(file, salt_, store) : best.id;
   if (occupant != no_slot && store.at(occupant).id != id) {
+    if (is_alike && file.is_folder && !is_inode_key(file.disk.key) && best.id.is_zero() &&
+        !has_departed(traces.front())) {
+      runs_[run].doubted.emplace(file.path, traced_item(store, occupant));
+    }
     write(ItemRemoved{store.at(occupant).id});
   }
   if (file.is_folder && (is_vacated || occupant != no_slot)) {
@@ -300,6 +313,18 @@ ItemId MoveTracker::identify(std::uint64_t run, const FileProbed& probed,
     note_move(id, file.disk.key, store.at(parent).id, store);
   }
   return id;
+}
+
+void MoveTracker::return_folder_ids(Run& run, const FileSeen& file, const CatalogueStore& store,
+                                    const WriteEvent& write) {
+  for (std::string_view path = file.path; !path.empty() && !run.doubted.empty();) {
+    path = split_path(path).first;
+    const auto former = run.doubted.extract(std::string(path));
+    if (const auto folder = store.find(file.folder, path);
+        former && folder != no_slot && store.find(former.mapped().item) == no_slot) {
+      replace_copy(former.mapped(), folder, store, write);
+    }
+  }
 }
 
 void MoveTracker::note_new(const ItemId& id, std::uint64_t run, WallTime now) {

@@ -61,6 +61,8 @@ class MoveTracker {
     std::vector<std::uint64_t> arrived;
     std::vector<ItemId> unsettled;
     std::vector<ItemId> missed;  ///< The items whose content is no longer at their path, sorted.
+    /// By path, the folders without a stable inode that lost their id because no file was the same.
+    std::map<std::string, GoneItem> doubted = {};
 
     void take_arrived(const Suspects& suspects, const CatalogueStore& store);
   };
@@ -81,6 +83,9 @@ class MoveTracker {
                  const CatalogueStore& store);
   void take_over(const GoneItem& original, Slot copy, const CatalogueStore& store,
                  const WriteEvent& write);
+  /// Gives the doubted folders above `file` their ids back, because that was only retagged.
+  static void return_folder_ids(Run& run, const FileSeen& file, const CatalogueStore& store,
+                                const WriteEvent& write);
   void revive_folders(const CatalogueStore& store, const WriteEvent& write);
 
   std::map<std::uint64_t, Run> runs_;

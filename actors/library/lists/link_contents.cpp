@@ -1,9 +1,9 @@
 #include "actors/library/lists/link_contents.hpp"
 
 #include "actors/library/entries/film_files.hpp"
+#include "actors/library/lists/link_offers.hpp"
 #include "actors/library/lists/series_progress.hpp"
 #include "actors/library/marks/entry_origins.hpp"
-#include "actors/library/names/stable_hash.hpp"
 #include "actors/library/works/recording.hpp"
 
 #include <algorithm>
@@ -151,8 +151,8 @@ bool is_lost(const Grant& link, const LibraryItems& items) {
   return !items.find(link.item) || files_of_link(link, items).is_another_item;
 }
 
-/// If a share link's file is gone or overwritten, points the link at a substitute, if there is one,
-/// for its owner to approve.
+/// If a share link's file or folder is gone or overwritten, points the link at a substitute, if
+/// there is one, for its owner to approve.
 Grant with_offered_file(Grant link, const LibraryItems& items) {
   const auto ref = items.find(link.item);
   if (is_lost(link, items)) {
@@ -160,6 +160,9 @@ Grant with_offered_file(Grant link, const LibraryItems& items) {
         ref && items.is_media(*ref) ? std::vector{ref->slot()} : upgrades_of(link, items);
     if (!offered.empty()) {
       point_at_file(offered.front(), items.store(), link);
+    } else if (const auto folder = folder_in_place_of(link.item, items.store());
+               folder != no_slot) {
+      link.item = items.store().at(folder).id;
     }
   }
   return link;
@@ -464,6 +467,9 @@ LinkDoubts doubts_about(const Grant& stored, const LibraryItems& items) {
       places.insert(folder_for_link(store, file).parent);
     }
     doubts.is_untraced = !link.reach.is_approved && places.size() > 1;
+  } else if (ref && items.is_folder(*ref) && link.item != stored.item) {
+    files.withheld = files_below(*ref, items);
+    std::erase_if(files.withheld, [&store](Slot file) { return !store.at(file).is_media(); });
   } else if (ref && !files.is_another_item && !items.is_folder(*ref)) {
     const auto withheld = [&](bool with_covers) {
       auto all = files_below(*ref, items);
@@ -480,20 +486,7 @@ LinkDoubts doubts_about(const Grant& stored, const LibraryItems& items) {
         link.reach.has_earlier_heirs ||
         (!link.reach.is_approved && !items.is_media(*ref) && !data.has_all_origins());
   }
-  std::ranges::sort(files.withheld, {}, [&](Slot file) {
-    return std::pair(store.at(file).id != link.item, store.at(file).id);
-  });
-  std::uint64_t digest = 0;
-  for (const auto file : files.withheld) {
-    digest = stable_hash(digest, static_cast<std::int64_t>(content_of(store, file).fingerprint));
-    auto& named =
-        doubts.withheld.size() < withheld_examples_max ? doubts.withheld : doubts.more_withheld;
-    named.push_back(store.at(file).id);
-  }
-  doubts.more_withheld.resize(std::min(doubts.more_withheld.size(), more_withheld_max));
-  doubts.withheld_count = static_cast<std::uint32_t>(files.withheld.size());
-  doubts.digest = doubts == LinkDoubts{} ? 0 : static_cast<std::uint32_t>(digest >> 32U) | 1U;
-  return doubts;
+  return with_withheld(std::move(doubts), std::move(files.withheld), link.item, store);
 }
 
 }  // namespace hearth::home

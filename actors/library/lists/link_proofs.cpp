@@ -8,9 +8,17 @@
 
 namespace hearth::home {
 
+namespace {
+
+bool renders_photos(const Grant& link) {
+  return link.hides_originals || link.place >= PlaceRule::hidden;
+}
+
+}  // namespace
+
 void forget_unusable_proofs(Grant& link) {
   const auto forget = [&link](auto& content) {
-    content.proof = content.sound != 0 || link.hides_originals ? content.proof : 0;
+    content.proof = content.sound != 0 || renders_photos(link) ? content.proof : 0;
   };
   std::ranges::for_each(link.reach.files, forget);
   std::ranges::for_each(link.contents, forget);
@@ -18,7 +26,7 @@ void forget_unusable_proofs(Grant& link) {
 
 std::vector<Slot> files_lacking_proof(const Grant& link, const LibraryItems& items) {
   const auto may_lack = [&link](const GivenFile& row) {
-    return row.proof == 0 && (row.sound != 0 || link.hides_originals);
+    return row.proof == 0 && (row.sound != 0 || renders_photos(link));
   };
   const auto ref = items.find(link.item);
   if (!ref || std::ranges::none_of(link.reach.files, may_lack)) {
@@ -31,7 +39,7 @@ std::vector<Slot> files_lacking_proof(const Grant& link, const LibraryItems& ite
   }
   std::erase_if(files, [&](Slot file) {
     const auto& entry = store.at(file);
-    const bool is_rendered = link.hides_originals && entry.kind == ItemKind::image;
+    const bool is_rendered = renders_photos(link) && entry.kind == ItemKind::image;
     return entry.proof != 0 || (entry.sound == 0 && !is_rendered);
   });
   return files;

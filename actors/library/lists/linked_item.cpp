@@ -63,6 +63,13 @@ bool LinkedItem::contains(const ItemId& item) const {
     const auto parts = version_holding(items, first);
     return parts.front() == first && std::ranges::count(parts, slot) != 0;
   }
+  // A playlist lists only the first of the files that are one film.
+  if (slot != no_slot && store.at(slot).kind == ItemKind::video) {
+    const auto first = store.at(version_holding(items, slot).front()).id;
+    if (first != item && first != root_ && index_.lists(root_, first, view_)) {
+      return true;
+    }
+  }
   return FilmDescriber(items).belongs_to(root_, item);
 }
 

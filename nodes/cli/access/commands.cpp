@@ -108,6 +108,8 @@ void add_link_commands(CLI::App& app, Invocation& invocation) {
       ->required();
   create->add_option("--expires", links.flags().expires, "How long it works, such as 12h, 7d or 2w")
       ->capture_default_str();
+  create->add_flag("--originals", links.flags().gives_originals,
+                   "Give photos and clips as their files, which can tell where they were taken");
   links
       .add({"confirm", "Give a link that needs a check all the files that its item has now"},
            confirm_link, confirmed_text)

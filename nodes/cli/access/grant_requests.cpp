@@ -314,6 +314,14 @@ static Result<Json> body_with_lifetime(const GrantCall& call) {
   return body;
 }
 
+static bool may_hold_photos(const Json& item) {
+  const auto kind = text_at(item, "kind");
+  const auto collection = text_at(item, "collection");
+  const auto role = text_at(item, "role");
+  return kind == "image" || role == "clip" || role == "motion" ||
+         (kind == "container" && (collection.empty() || collection.starts_with("playlist")));
+}
+
 Result<Json> create_link(const GrantCall& call) {
   auto body = body_with_lifetime(call);
   if (!body) {
@@ -327,6 +335,11 @@ Result<Json> create_link(const GrantCall& call) {
     return Error{ErrorCode::value_invalid, "name the file, folder, album or playlist to share"};
   }
   body.value()["item"] = found.value().item;
+  // A home of 0.9 hides the place only if it is asked to, and then gives no film to download.
+  const auto item = call.api.get("/homes/" + found.value().home + "/items/" + found.value().item);
+  if (call.flags.gives_originals || !item || may_hold_photos(item.value())) {
+    body.value()["originals"] = call.flags.gives_originals;
+  }
   return create_grant(call, found.value().home, body.value());
 }
 

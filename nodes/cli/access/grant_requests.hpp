@@ -27,6 +27,7 @@ inline constexpr GrantNoun person_noun{"person", "person", "persons", "persons"}
 struct GrantFlags {
   std::vector<std::string> words;  ///< People leave out the quotes around names.
   std::string expires = "never";
+  bool gives_originals = false;
   bool is_for_lan = false;
   bool is_for_vpn = false;
   std::optional<std::string> person;

@@ -43,6 +43,11 @@ std::string user_note(const Json& grant) {
          (grant.contains("lanOnly") ? " (home network only)" : "");
 }
 
+/// A link to one song or film has a `mediaUrl`, and nothing to hide.
+bool hides_place(const Json& link) {
+  return link.contains("originals") && !flag_at(link, "originals") && !link.contains("mediaUrl");
+}
+
 std::string withheld_text(const Json& link) {
   const auto count = number_at(link, "withheldCount");
   return fmt::format("It withholds {} {} that you have not confirmed", count,
@@ -63,7 +68,10 @@ std::string fields_text(const Json& json,
 std::string new_link_text(const GrantNoun& /*noun*/, const Json& link) {
   return fields_text(link,
                      {{"title", "title"}, {"url", "url"}, {"media", "mediaUrl"}, {"id", "id"}}) +
-         fmt::format("expires   {}\n", time_at(link, "expiresAt"));
+         fmt::format("expires   {}\n", time_at(link, "expiresAt")) +
+         (hides_place(link)
+              ? "place     hidden; --originals gives photos and clips as their files\n"
+              : "");
 }
 
 std::string new_password_text(const GrantNoun& /*noun*/, const Json& password) {
@@ -110,7 +118,8 @@ std::string list_text(const GrantNoun& noun, const Json& grants) {
                              ? " (shows nothing: its item is gone, or was overwritten)"
                              : " (shows nothing: its item is gone)";
       text += fmt::format("{}  expires {:<20}  {}{}\n  {}\n", shown_at(grant, "id"),
-                          time_at(grant, "expiresAt"), label_of(grant),
+                          time_at(grant, "expiresAt"),
+                          label_of(grant) + (hides_place(grant) ? " (hides the place)" : ""),
                           flag_at(grant, "lost") ? loss : "", shown_at(grant, "url"));
       text += flag_at(grant, "needsCheck") ? check_advice(grant) : "";
     } else {

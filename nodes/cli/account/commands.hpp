@@ -24,6 +24,8 @@ struct AccountFlags {
   std::string place;              ///< HOME[:FOLDER]
   std::string grantee;            ///< Name of the account to share with.
   std::string expires;            ///< A time from now, like 30d; empty: never.
+  bool everything = false;        ///< The whole home is to be shared.
+  bool originals = false;         ///< Photos and clips are to be shared as their files.
   std::uint64_t share = 0;        ///< Number of one.
   std::string code;               ///< Or the link that has it.
   std::string kind;               ///< Of a device that offers itself.

@@ -51,6 +51,10 @@ Result<void> consent(const AccountFlags& flags, const GivenShare& wanted) {
                            printable(wanted.grantee), seal::account_words(granted.grantee),
                            printable(wanted.home),
                            granted.folder.is_zero() ? "all" : printable(wanted.folder)));
+  if (flags.everything != granted.folder.is_zero()) {
+    return Error{ErrorCode::value_invalid,
+                 "give either HOME:FOLDER, or HOME and --everything to share the whole library"};
+  }
   if (flags.yes) {
     return {};
   }
@@ -156,6 +160,15 @@ FolderNames name_folders(HomesSession& session, const std::vector<client::HomeVi
   return names;
 }
 
+const char* place_line(std::optional<bool> originals) {
+  if (!originals) {
+    return "place     not confirmed: a home of 0.9 always gives the originals, and one that is "
+           "offline needs this command again\n";
+  }
+  return *originals ? "place     shown: photos and clips go out as their files\n"
+                    : "place     hidden; --originals gives photos and clips as their files\n";
+}
+
 }  // namespace
 
 Result<void> create_share(const AccountFlags& flags) {
@@ -170,15 +183,19 @@ Result<void> create_share(const AccountFlags& flags) {
   if (auto agreed = consent(flags, wanted.value()); !agreed) {
     return agreed;
   }
-  auto session = session_of(own.value());
-  const auto done = session.ask<directory::EventAppended>(
-      client::GrantShare{wanted.value().share.granted}, patience);
+  auto& given = wanted.value();
+  const auto done =
+      session_of(own.value())
+          .ask<directory::EventAppended>(client::GrantShare{given.share.granted}, patience);
   if (!done) {
     return explained(done.error(), fmt::format("share of {}", printable(flags.place)));
   }
-  wanted.value().share.number = done.value().number;
-  fmt::print("{}", flags.json ? to_json(wanted.value(), now_ms()) + "\n"
-                              : to_table({wanted.value()}, {}, now_ms()));
+  given.share.number = done.value().number;
+  HomesSession homes(own.value().identity, own.value().nodes);
+  given.originals = homes.choose_originals(given.share.granted.home, given.share.number,
+                                           flags.originals, home_patience);
+  fmt::print("{}", flags.json ? to_json(given, now_ms()) + "\n" : to_table({given}, {}, now_ms()));
+  write_stderr(place_line(given.originals));
   return {};
 }
 
@@ -208,10 +225,12 @@ Result<void> list_shares(const AccountFlags& flags) {
   for (auto& each : given) {
     const auto& granted = each.share.granted;
     each.folder = names.at({granted.home, granted.folder});
-    each.is_lost = !granted.folder.is_zero() && each.folder.empty() &&
-                   std::ranges::any_of(homes, [&granted](const client::HomeView& home) {
-                     return home.home == granted.home && home.online;
-                   });
+    if (std::ranges::any_of(homes, [&granted](const client::HomeView& home) {
+          return home.home == granted.home && home.online;
+        })) {
+      each.is_lost = !granted.folder.is_zero() && each.folder.empty();
+      each.originals = session.choose_originals(granted.home, each.share.number, {}, home_patience);
+    }
   }
   fmt::print("{}", flags.json ? to_json(given, homes, now_ms(), names) + "\n"
                               : to_table(given, homes, now_ms(), names));

@@ -18,7 +18,7 @@ struct DlnaFlags {
   bool json = false;
   std::string home;
   std::vector<std::string> folders;
-  bool has_all_folders = false;
+  bool has_everything = false;
 };
 
 using DlnaRequest = Result<Json> (*)(const ApiClient&, const DlnaFlags&);
@@ -45,7 +45,7 @@ Result<Json> ask_dlna_server(DlnaFlags flags, DlnaRequest request) {
 
 Result<Json> turn_dlna_on(const ApiClient& api, const DlnaFlags& flags) {
   Json body{{"enabled", true}};
-  if (flags.has_all_folders) {
+  if (flags.has_everything) {
     body["everything"] = true;
   } else if (!flags.folders.empty()) {
     HEARTH_TRY_VALUE(home, choose_home(api, flags.home));
@@ -99,7 +99,7 @@ void add_dlna_commands(CLI::App& app, Invocation& invocation) {
   auto* on = add(server, "on", "Turn it on, or choose its folders", turn_dlna_on, dlna_lines);
   auto* folder = on->add_option("--folder", flags->folders, "A folder to show. Repeat it for more");
   folder->allow_extra_args(false);
-  on->add_flag("--all-folders", flags->has_all_folders, "Show the whole library")->excludes(folder);
+  on->add_flag("--everything", flags->has_everything, "Show the whole library")->excludes(folder);
   on->add_option("--home", flags->home, "At a gateway, the home of those folders")->needs(folder);
   add(
       server, "off", "Turn it off",

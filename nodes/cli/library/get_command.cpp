@@ -41,7 +41,20 @@ Result<Found> find_item(const ApiClient& api, const std::string& home, const std
   }
   Found found{text_at(shown.value(), "mediaUrl"), number_at(shown.value(), "size")};
   if (found.url.empty()) {
-    return Error{ErrorCode::range_invalid, "this item is a folder: it has no bytes"};
+    return text_at(shown.value(), "kind") == "video"
+               ? Error{ErrorCode::not_allowed,
+                       "this clip can only be played: its owner can share it with --originals"}
+               : Error{ErrorCode::range_invalid, "this item is a folder: it has no bytes"};
+  }
+  if (!shown.value().contains("size")) {  // A rendered photo has a size only once it is made.
+    TransferRequest request;
+    request.url = found.url;
+    request.on_head = [](const TransferHead& /*head*/) { return true; };
+    request.on_body = [&found](BytesView bytes) {
+      found.size += bytes.size();
+      return true;
+    };
+    HEARTH_TRY(transfer(request));
   }
   return found;
 }

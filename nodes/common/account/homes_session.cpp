@@ -1,6 +1,7 @@
 #include "nodes/common/account/homes_session.hpp"
 
 #include "actors/roles/roles.hpp"
+#include "messages/home/library_question.hpp"
 #include "nodes/common/link/nearest_region.hpp"
 #include "nodes/common/process/actor_input.hpp"
 #include "nodes/common/process/short_node.hpp"
@@ -64,6 +65,13 @@ Result<home::FolderFound> HomesSession::find_folder(const NodeId& home,
   auto answer = ask(client::AskHome{home, home::share(question)}, budget);
   return answer ? Result<home::FolderFound>(std::get<home::FolderFound>(answer.value()))
                 : answer.error();
+}
+
+std::optional<bool> HomesSession::choose_originals(const NodeId& home, std::uint64_t share,
+                                                   std::optional<bool> originals, Millis budget) {
+  const home::LibraryQuestion question{home::AccessQuestion{home::share_choice(share, originals)}};
+  const auto answer = ask(client::AskHome{home, home::share(question)}, budget);
+  return answer ? home::gives_originals(std::get<home::AccessShown>(answer.value())) : std::nullopt;
 }
 
 }  // namespace hearth::cli

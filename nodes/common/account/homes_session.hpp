@@ -6,7 +6,9 @@
 #include "messages/seal/identity.hpp"
 #include "messages/seal/node_list.hpp"
 
+#include <cstdint>
 #include <memory>
+#include <optional>
 
 namespace hearth::cli {
 
@@ -25,6 +27,11 @@ class HomesSession final {
   [[nodiscard]] Result<home::FolderFound> find_folder(const NodeId& home,
                                                       const home::FindFolder& question,
                                                       Millis budget);
+
+  /// Tells the home of a share whether that gives the originals, or only asks if `originals` is
+  /// empty. Returns what holds now, or nothing if the home is offline or of release 0.9.
+  [[nodiscard]] std::optional<bool> choose_originals(const NodeId& home, std::uint64_t share,
+                                                     std::optional<bool> originals, Millis budget);
 
  private:
   [[nodiscard]] Result<client::Answer> ask(client::Question question, Millis budget);

@@ -107,7 +107,8 @@ Result<SharePlace> find_place(const std::vector<directory::Device>& devices,
   }
   auto folder = text.substr(colon + 1);
   if (folder.find_first_not_of('/') == std::string::npos) {
-    return Error{ErrorCode::value_invalid, "name a folder behind the colon, or leave both out"};
+    return Error{ErrorCode::value_invalid,
+                 "name a folder behind the colon, or leave both out and add --everything"};
   }
   return SharePlace{std::move(home.value()), std::move(folder)};
 }
@@ -127,10 +128,10 @@ std::string to_table(const std::vector<GivenShare>& given,
   std::string text;
   for (const auto& each : given) {
     const auto& granted = each.share.granted;
-    text += fmt::format("{:>5}  to    {}  {}:{}  {}  ({})\n", each.share.number,
-                        account_label(each.grantee), printable(each.home),
-                        folder_text(granted, each.folder, homes), end_text(granted, now_ms),
-                        seal::account_words(granted.grantee));
+    text += fmt::format(
+        "{:>5}  to    {}  {}:{}  {}  ({}){}\n", each.share.number, account_label(each.grantee),
+        printable(each.home), folder_text(granted, each.folder, homes), end_text(granted, now_ms),
+        seal::account_words(granted.grantee), each.originals == true ? "  with originals" : "");
   }
   for (const auto& home : homes) {
     for (const auto& share : home.shares) {
@@ -146,17 +147,19 @@ std::string to_table(const std::vector<GivenShare>& given,
 
 std::string to_json(const GivenShare& given, std::int64_t now_ms) {
   const auto& granted = given.share.granted;
-  return json_object({{"number", std::to_string(given.share.number)},
-                      {"to", json_text_or_null(given.grantee)},
-                      {"account", json_text(to_text(granted.grantee))},
-                      {"words", json_text(seal::account_words(granted.grantee))},
-                      {"home", json_text(to_text(granted.home))},
-                      {"homeName", json_text(given.home)},
-                      {"whole", json_bool(granted.folder.is_zero())},
-                      {"folder", json_text_or_null(given.folder)},
-                      {"lost", json_bool(given.is_lost)},
-                      {"expires", expiry_json(granted)},
-                      {"ended", json_bool(is_over(granted, now_ms))}});
+  return json_object(
+      {{"number", std::to_string(given.share.number)},
+       {"to", json_text_or_null(given.grantee)},
+       {"account", json_text(to_text(granted.grantee))},
+       {"words", json_text(seal::account_words(granted.grantee))},
+       {"home", json_text(to_text(granted.home))},
+       {"homeName", json_text(given.home)},
+       {"whole", json_bool(granted.folder.is_zero())},
+       {"folder", json_text_or_null(given.folder)},
+       {"originals", given.originals ? std::string(json_bool(*given.originals)) : "null"},
+       {"lost", json_bool(given.is_lost)},
+       {"expires", expiry_json(granted)},
+       {"ended", json_bool(is_over(granted, now_ms))}});
 }
 
 std::string to_json(const std::vector<GivenShare>& given,

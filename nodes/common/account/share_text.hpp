@@ -34,6 +34,7 @@ struct GivenShare {
   std::string grantee;   ///< Name of the account, as a directory says; empty: not known now.
   std::string folder;    ///< Empty: not known now, or the whole library.
   bool is_lost = false;  ///< Its home is online, and lacks the folder.
+  std::optional<bool> originals = {};  ///< Empty: its home has not said.
 };
 
 /// `now_ms` is Unix time.

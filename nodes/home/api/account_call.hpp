@@ -28,7 +28,8 @@ struct AccountCall {
   const http::PathValues& values;
   const AccountPort& port;
   WallTime now;
-  const LostFolderCheck& has_lost_folder;  ///< Empty where no home can be asked.
+  const LostFolderCheck& has_lost_folder;   ///< Empty where no home can be asked.
+  const OriginalsChoice& choose_originals;  ///< Likewise.
 };
 
 struct AccountRoute {

@@ -126,7 +126,8 @@ void add(http::Router& router, const AccountContext& context, const AccountRoute
                                              const http::ExchangePtr& exchange,
                                              const http::PathValues& values) {
     context.thread.answer(exchange, [context, answer, request = exchange->request(), values] {
-      return answer({request, values, context.port, context.now(), context.has_lost_folder});
+      return answer({request, values, context.port, context.now(), context.has_lost_folder,
+                     context.choose_originals});
     });
   });
 }

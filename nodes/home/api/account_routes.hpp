@@ -17,6 +17,7 @@ struct AccountContext {
   const AccountPort& port;
   std::function<WallTime()> now;
   LostFolderCheck has_lost_folder = {};
+  OriginalsChoice choose_originals = {};
 };
 
 void add_account_routes(http::Router& router, const AccountContext& context);

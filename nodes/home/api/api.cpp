@@ -205,8 +205,7 @@ std::string origin_of(const http::Request& request) {
 }
 
 MediaUrls urls_for(const ApiContext& context, const http::Request& request, const NodeId& home) {
-  return {context.capabilities, origin_of(request), home,
-          context.now(),        context.capability, context.hides_originals};
+  return {context.capabilities, origin_of(request), home, context.now(), context.capability};
 }
 
 http::RouteHandler browse_route(const ApiContext& context) {

@@ -30,7 +30,6 @@ struct ApiContext {
   std::function<std::string()> lan_url = {};
   const RemotePlay* remote_play = nullptr;  ///< Null at a gateway.
   home::GrantId login = {};                 ///< That `library` is bound to, if any.
-  bool hides_originals = false;             ///< Of the link that `library` is bound to.
 };
 
 struct MediaUrls;

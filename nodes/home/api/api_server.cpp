@@ -1,6 +1,7 @@
 #include "nodes/home/api/api_server.hpp"
 
 #include "messages/base/text.hpp"
+#include "messages/home/access_commands.hpp"
 #include "nodes/common/http/problem.hpp"
 #include "nodes/common/http/router.hpp"
 #include "nodes/common/support/text/time_text.hpp"
@@ -19,6 +20,7 @@
 #include <array>
 #include <chrono>
 #include <fmt/format.h>
+#include <functional>
 #include <future>
 #include <optional>
 #include <string_view>
@@ -69,7 +71,8 @@ class ApiServer::Impl {
     add_api_routes(router_, context);
     if (options_.account) {
       add_account_routes(router_, {account_.emplace(loop_), *options_.account, wall_now,
-                                   [this](const auto& share) { return has_lost_folder(share); }});
+                                   [this](const auto& share) { return has_lost_folder(share); },
+                                   std::bind_front(&Impl::choose_originals, this)});
     }
     add_grant_routes(router_, context);
     add_media_routes(router_, loop_, context);
@@ -146,6 +149,18 @@ class ApiServer::Impl {
           share.home, {{}, share.folder}, [lost](const Result<home::FolderFound>& found) {
             lost->set_value(!found && found.error().code == ErrorCode::folder_unknown);
           });
+    });
+    return answer;
+  }
+
+  std::future<std::optional<bool>> choose_originals(const NodeId& id, std::uint64_t share,
+                                                    std::optional<bool> originals) {
+    const auto holds = std::make_shared<std::promise<std::optional<bool>>>();
+    auto answer = holds->get_future();
+    loop_.post([this, id, holds, command = home::share_choice(share, originals)] {
+      library_.manage(id, {command}, [holds](const Result<home::AccessShown>& shown) {
+        holds->set_value(shown ? home::gives_originals(shown.value()) : std::nullopt);
+      });
     });
     return answer;
   }

@@ -89,7 +89,6 @@ GrantApi::GrantApi(http::EventLoop& loop, const ApiContext& base, const NodeId& 
       remote_play_(base.remote_play),
       router_(audience_guard(home::rights_of(grant))) {
   ApiContext context{source_, base.capabilities, base.now, std::move(capability), base.lan_url};
-  context.hides_originals = grant.hides_originals;
   add_media_routes(router_, loop, context);
   if (grant.kind == home::GrantKind::link) {
     add_shared_routes(router_, context, home, grant);

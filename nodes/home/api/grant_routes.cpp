@@ -114,7 +114,8 @@ Result<AccessQuestion> read_link(const GrantRequest& asked) {
                                                    {"originals", JsonMember::Type::flag}}));
   HEARTH_TRY_VALUE(item, item_of(body.value("item", "")));
   HEARTH_TRY_VALUE(lifetime_s, read_lifetime(body, "a link"));
-  return AccessQuestion{home::CreateLink{item, lifetime_s, !body.value("originals", true)}};
+  return AccessQuestion{home::CreateLink{item, lifetime_s, !body.value("originals", true),
+                                         body.value("originals", false)}};
 }
 
 Result<AccessQuestion> read_code(const GrantRequest& asked) {
@@ -254,9 +255,10 @@ struct GrantWriter {
     linked.origin = origin_for(link);
     linked.capability = home::token_of(link);
     Json json{{"url", linked.origin + "/s/" + linked.capability}};
-    if (link.hides_originals) {
+    if (link.hides_originals || link.place == home::PlaceRule::hidden) {
       json["originals"] = false;
-    } else if (!link.extension.empty()) {
+    }
+    if (!link.hides_originals && !link.extension.empty()) {
       home::Item file;
       file.id = link.item;
       file.extension = link.extension;

@@ -1,5 +1,6 @@
 #include "nodes/home/api/item_json.hpp"
 
+#include "actors/access/hidden_place.hpp"
 #include "messages/base/text.hpp"
 #include "messages/home/personal_messages.hpp"
 #include "messages/home/views.hpp"
@@ -67,8 +68,10 @@ void add_details(Json& json, const home::ItemDetails& details) {
   add_number(json, "sampleRateHz", details.sample_rate_hz);
   add_number(json, "channels", details.channels);
   add_number(json, "bitDepth", details.bit_depth);
-  if (!details.tags.empty()) {
-    json["tags"] = Json::object_t(details.tags.begin(), details.tags.end());
+  for (const auto& [name, value] : details.tags) {
+    if (name != home::withheld_tag) {
+      json["tags"][name] = value;
+    }
   }
   if (details.is_compilation) {
     json["compilation"] = true;
@@ -263,8 +266,7 @@ Json item_json(const home::Item& item, const MediaUrls& urls) {
   if (item.taken_at_s) {
     json["takenAt"] = time_text(*item.taken_at_s * 1000);
   }
-  const bool has_original =
-      !container && (!urls.hides_originals || item.kind == home::ItemKind::audio);
+  const bool has_original = !container && !home::is_withheld(item);
   if (has_original) {
     json["size"] = item.size;
   }

@@ -25,8 +25,7 @@ struct MediaUrls {
   std::string origin;  ///< Scheme, host and port.
   NodeId home;
   WallTime now;
-  std::string capability = {};   ///< As in `ApiContext`.
-  bool hides_originals = false;  ///< Likewise.
+  std::string capability = {};  ///< As in `ApiContext`.
 
   [[nodiscard]] std::string media_url(const home::Item& item) const;
   /// A slash and the name of a rendition complete it.

@@ -66,13 +66,11 @@ void serve_rendition(http::EventLoop& loop, media::MediaSource& library, const M
 }
 
 void serve_zip(media::MediaSource& library, const MediaName& name,
-               const http::ExchangePtr& exchange, bool hides_originals) {
-  library.show(name.home, name.item,
-               [&library, name, exchange, hides_originals](const Result<home::Item>& item) {
-                 item ? media::serve_archive(library, name.home, item.value(), exchange, {},
-                                             hides_originals)
-                      : exchange->respond(http::problem_of(item.error()));
-               });
+               const http::ExchangePtr& exchange) {
+  library.show(name.home, name.item, [&library, name, exchange](const Result<home::Item>& item) {
+    item ? media::serve_archive(library, name.home, item.value(), exchange)
+         : exchange->respond(http::problem_of(item.error()));
+  });
 }
 
 void serve_lyrics(media::MediaSource& library, const MediaName& name,
@@ -114,12 +112,9 @@ void add_route(http::Router& router, http::EventLoop& loop, const ApiContext& co
       exchange->respond(
           http::problem(403, "capability_invalid", "This URL is over or was never given."));
     } else {
-      serve_media_request(loop, context.library,
-                          {{},
-                           *name,
-                           is_original ? std::nullopt : std::optional(rendition->second),
-                           context.hides_originals},
-                          exchange);
+      serve_media_request(
+          loop, context.library,
+          {{}, *name, is_original ? std::nullopt : std::optional(rendition->second)}, exchange);
     }
   };
   const auto path = std::string(is_art ? "/art" : "/media") + "/{capability}/{home}/{file}";
@@ -148,7 +143,7 @@ void serve_media_request(http::EventLoop& loop, media::MediaSource& library,
   } else if (*wanted.rendition == "lyrics.json") {
     serve_lyrics(library, name, exchange);
   } else if (*wanted.rendition == "archive.zip") {
-    serve_zip(library, name, exchange, wanted.hides_originals);
+    serve_zip(library, name, exchange);
   } else {
     serve_rendition(loop, library, name, *wanted.rendition, exchange);
   }

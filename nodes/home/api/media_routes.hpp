@@ -19,7 +19,6 @@ struct MediaRequest {
   std::string capability;
   MediaName name;
   std::optional<std::string> rendition = {};
-  bool hides_originals = false;  ///< As in `ApiContext`.
 };
 /// Reads such a path below `prefix`, if the request is a GET or a HEAD.
 [[nodiscard]] std::optional<MediaRequest> media_request(const http::Request& request,

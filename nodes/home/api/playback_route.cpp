@@ -78,9 +78,6 @@ nlohmann::ordered_json plan_json(const home::Item& item, const PlaybackRequest& 
                                  const MediaUrls& urls, bool takes_media_playlist) {
   constexpr std::array actions{"", "keep", "remux", "convert"};
   auto choices = asked.choices;
-  if (urls.hides_originals && item.kind == home::ItemKind::video) {
-    choices.handling_min = std::max(choices.handling_min, media::Handling::remux);
-  }
   auto plan = media::plan_playback(item, asked.device, choices);
   // A receiver is given one URL, and only a playlist leads it to the subtitles.
   if (asked.is_for_receiver && asked.lists_subtitles && plan.subtitles.track &&

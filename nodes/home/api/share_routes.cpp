@@ -9,7 +9,7 @@
 #include <charconv>
 #include <chrono>
 #include <map>
-#include <set>
+#include <optional>
 
 namespace hearth::gateway {
 
@@ -33,27 +33,36 @@ std::map<AccountId, std::string> grantees_of(const AccountCall& call,
   return names;
 }
 
-/// The numbers of the shares whose home says that their folder is gone. A slow home says nothing.
-std::set<std::uint64_t> lost_shares(const AccountCall& call,
-                                    const std::vector<directory::Share>& shares) {
-  std::map<std::uint64_t, std::future<bool>> asked;
-  for (const auto& share : shares) {
-    if (call.has_lost_folder && !share.granted.folder.is_zero()) {
-      asked.emplace(share.number, call.has_lost_folder(share.granted));
+/// What a home has answered by the deadline. A slow home says nothing, nor does a stopping gateway.
+template <class Value>
+Value answer_by(std::future<Value>& answer, std::chrono::steady_clock::time_point deadline) {
+  try {
+    const bool is_ready =
+        answer.valid() && answer.wait_until(deadline) == std::future_status::ready;
+    return is_ready ? answer.get() : Value{};
+  } catch (const std::future_error&) {
+    return Value{};
+  }
+}
+
+/// What only the home of a share knows about it.
+struct ShareQuestions {
+  std::future<bool> is_lost;
+  std::future<std::optional<bool>> originals;
+};
+
+std::map<std::uint64_t, ShareQuestions> ask_homes_about(
+    const AccountCall& call, const std::vector<directory::Share>& shares) {
+  std::map<std::uint64_t, ShareQuestions> asked;
+  for (const auto& [number, granted] : shares) {
+    if (call.has_lost_folder && !granted.folder.is_zero()) {
+      asked[number].is_lost = call.has_lost_folder(granted);
+    }
+    if (call.choose_originals) {
+      asked[number].originals = call.choose_originals(granted.home, number, std::nullopt);
     }
   }
-  const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds(2);
-  std::set<std::uint64_t> lost;
-  for (auto& [number, answer] : asked) {
-    try {
-      if (answer.wait_until(deadline) == std::future_status::ready && answer.get()) {
-        lost.insert(number);
-      }
-    } catch (const std::future_error&) {
-      break;  // The gateway is stopping, and has dropped the question.
-    }
-  }
-  return lost;
+  return asked;
 }
 
 http::Response list_shares(const AccountCall& call) {
@@ -65,11 +74,15 @@ http::Response list_shares(const AccountCall& call) {
   }
   const auto& shares = account.value().shares;  // in the order of their numbers
   auto names = grantees_of(call, shares);
-  const auto lost = lost_shares(call, shares);
+  auto asked = ask_homes_about(call, shares);
+  const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds(2);
   const auto show = [&](const directory::Share& share) {
     auto json = share_json(share, names[share.granted.grantee]);
-    if (lost.contains(share.number)) {
+    if (answer_by(asked[share.number].is_lost, deadline)) {
       json["lost"] = true;
+    }
+    if (const auto originals = answer_by(asked[share.number].originals, deadline)) {
+      json["originals"] = *originals;
     }
     return json;
   };
@@ -88,32 +101,46 @@ Result<std::int64_t> end_in(const AccountCall& call, const nlohmann::json& body)
   return end ? end->time_since_epoch().count() : std::int64_t{0};
 }
 
-Result<directory::ShareGranted> share_in(const AccountCall& call) {
-  const auto body = json_body(
-      call.request,
-      {{"home"}, {"folder"}, {"everything", JsonMember::Type::flag}, {"account"}, {"expiresAt"}});
-  const auto end = body ? end_in(call, body.value()) : Result<std::int64_t>(body.error());
-  if (!end) {
-    return end.error();
-  }
-  const auto home = id_in<NodeId>(body.value(), "home");
-  const auto account = id_in<AccountId>(body.value(), "account");
-  const auto folder = id_in<FolderId>(body.value(), "folder");
-  if (!home || !account || (!folder && body.value().contains("folder"))) {
+Result<directory::ShareGranted> share_in(const AccountCall& call, const nlohmann::json& body) {
+  HEARTH_TRY_VALUE(end, end_in(call, body));
+  const auto home = id_in<NodeId>(body, "home");
+  const auto account = id_in<AccountId>(body, "account");
+  const auto folder = id_in<FolderId>(body, "folder");
+  if (!home || !account || (!folder && body.contains("folder"))) {
     return Error{ErrorCode::value_invalid,
                  "home and account have to be ids, and so has folder, which may be left out"};
   }
-  if (body.value().value("everything", !folder) == folder.has_value()) {
+  if (body.value("everything", false) == folder.has_value()) {
     return Error{ErrorCode::value_invalid, "give either a folder, or everything as true"};
   }
-  return directory::ShareGranted{*account, *home, folder.value_or(FolderId{}), end.value()};
+  return directory::ShareGranted{*account, *home, folder.value_or(FolderId{}), end};
+}
+
+Result<nlohmann::ordered_json> grant_share(const AccountCall& call) {
+  HEARTH_TRY_VALUE(body, json_body(call.request, {{"home"},
+                                                  {"folder"},
+                                                  {"everything", JsonMember::Type::flag},
+                                                  {"originals", JsonMember::Type::flag},
+                                                  {"account"},
+                                                  {"expiresAt"}}));
+  HEARTH_TRY(require_manager(call));
+  HEARTH_TRY_VALUE(share, share_in(call, body));
+  HEARTH_TRY_VALUE(event, client::answer_in<directory::EventAppended>(
+                              call.port.sign(client::GrantShare{share})));
+  nlohmann::ordered_json json{{"event", event.number}};
+  if (call.choose_originals) {
+    auto answer = call.choose_originals(share.home, event.number, body.value("originals", false));
+    const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds(10);
+    if (const auto originals = answer_by(answer, deadline)) {
+      json["originals"] = *originals;
+    }
+  }
+  return Result<nlohmann::ordered_json>(std::move(json));
 }
 
 http::Response create_share(const AccountCall& call) {
-  const auto share = share_in(call);
-  const auto allowed = share ? require_manager(call) : Result<void>(share.error());
-  return allowed ? changed(call.port.sign(client::GrantShare{share.value()}))
-                 : http::problem_of(allowed.error());
+  const auto granted = grant_share(call);
+  return granted ? ok(granted.value()) : http::problem_of(granted.error());
 }
 
 http::Response revoke_share(const AccountCall& call) {

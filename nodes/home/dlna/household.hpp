@@ -57,6 +57,6 @@ class Household final {
 
 inline constexpr const char* no_folders_problem =
     "DLNA shows nothing, because the home has persons and you have not chosen its folders: choose "
-    "them in the settings, or run `hearth dlna on` with --folder or --all-folders";
+    "them in the settings, or run `hearth dlna on` with --folder or --everything";
 
 }  // namespace hearth::dlna

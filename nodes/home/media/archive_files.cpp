@@ -1,5 +1,6 @@
 #include "nodes/home/media/archive_files.hpp"
 
+#include "actors/access/hidden_place.hpp"
 #include "messages/base/text.hpp"
 
 #include <algorithm>
@@ -59,7 +60,7 @@ class ArchiveLister final : public std::enable_shared_from_this<ArchiveLister> {
   void take(const home::ItemsPage& page) {
     members_.insert(members_.end(), page.items.begin(), page.items.end());
     for (const auto& item : page.items) {
-      if (pending_.front().collection == Collection::season && !item.parts.empty()) {
+      if (pending_.front().collection != Collection::folder && !item.parts.empty()) {
         later_parts_.insert(later_parts_.end(), item.parts.begin() + 1, item.parts.end());
       }
     }
@@ -75,14 +76,22 @@ class ArchiveLister final : public std::enable_shared_from_this<ArchiveLister> {
                    "some of these files are on a missing drive: connect it, and try again"});
     } else if (!page.next.empty()) {
       browse(page.next);
-    } else if (!later_parts_.empty()) {
+    } else if (lacks_a_part()) {
       show_later_part();
     } else {
       finish_folder();
     }
   }
 
-  /// A season lists only the first of the files that are one episode.
+  /// A season or a playlist may list only the first of the files that are one film or episode.
+  bool lacks_a_part() {
+    while (!later_parts_.empty() &&
+           std::ranges::count(members_, later_parts_.front().id, &Item::id) != 0) {
+      later_parts_.pop_front();
+    }
+    return !later_parts_.empty();
+  }
+
   void show_later_part() {
     const auto id = later_parts_.front().id;
     later_parts_.pop_front();
@@ -119,7 +128,7 @@ class ArchiveLister final : public std::enable_shared_from_this<ArchiveLister> {
         name = fmt::format("{:0{}} - {}", ++position, digits, name);
       }
       files_.push_back({unique(above, name, true), item.id, item.version, item.size,
-                        item.added_at_ms, item.kind});
+                        item.added_at_ms, item.kind, home::is_withheld(item)});
     }
     if (!pending_.empty()) {
       browse({});

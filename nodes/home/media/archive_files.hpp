@@ -19,6 +19,7 @@ struct ArchiveFile {
   std::uint64_t size = 0;
   std::int64_t added_at_ms = 0;
   home::ItemKind kind = home::ItemKind::audio;
+  bool is_withheld = false;  ///< The caller can fetch only its renditions.
 };
 
 /// Whether `item` is a container that can be downloaded.

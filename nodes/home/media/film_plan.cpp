@@ -1,5 +1,6 @@
 #include "nodes/home/media/film_plan.hpp"
 
+#include "actors/access/hidden_place.hpp"
 #include "nodes/home/media/device_limits.hpp"
 #include "nodes/home/media/film_encoding.hpp"
 #include "nodes/home/media/hls_playlist.hpp"
@@ -117,7 +118,7 @@ class FilmPlanner {
     const auto& tag = details_.picture.tag;
     // The file has neither the later parts nor the sound that lies beside it.
     const auto wanted = preferred_sound(film_, [this](auto& each) { return file_plays(each); });
-    if (!film_.parts.empty() || sound.file != 0 ||
+    if (home::is_withheld(film_) || !film_.parts.empty() || sound.file != 0 ||
         (!choices_.sound && sound_of(film_, wanted).file != 0)) {
       return std::nullopt;
     }

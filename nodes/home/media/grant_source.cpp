@@ -1,5 +1,6 @@
 #include "nodes/home/media/grant_source.hpp"
 
+#include "actors/access/hidden_place.hpp"
 #include "actors/access/rights.hpp"
 #include "messages/home/library_question.hpp"
 
@@ -26,44 +27,13 @@ std::optional<home::LibraryQuestion> within_link(home::LibraryQuestion question,
   return question;
 }
 
-/// Cameras and people write the place into any of these. The name, the date and the camera stay.
-void drop_free_texts(home::Item& item) {
-  auto& details = item.details;
-  const auto& name = item.context.file_name;
-  item.title = name.empty() ? item.title : name.substr(0, name.rfind('.'));
-  for (auto* text : {&item.artist, &item.album, &details.album_artist, &details.genre,
-                     &details.film.plot, &details.film.edition}) {
-    text->clear();
-  }
-  std::erase_if(details.tags,
-                [](auto& tag) { return tag.first != "camera" && tag.first != "date"; });
-  details.film.credits = {};
-  details.subtitles.clear();
-  details.picture_subtitles.clear();
-  details.chapters.clear();
-  for (auto& sound : details.sounds) {
-    sound.title.clear();
-  }
-}
-
-/// Describes an item as a link that hides originals gives it. The home refuses the originals.
-void describe_rendered(home::Item& item) {
-  if (home::is_own_recording(item)) {
-    drop_free_texts(item);
-  }
-  item.art_extension.clear();
-  if (item.kind == home::ItemKind::image) {
-    item.mime = "image/jpeg";
-    item.extension = "jpg";
-    auto& name = item.context.file_name;
-    name = name.substr(0, name.rfind('.')) + ".jpg";
-  }
-}
-
+/// A home of 0.9 refuses the originals, but leaves their description to the gateway.
 Reply<home::LibraryAnswer> describing_rendered(Reply<home::LibraryAnswer> reply) {
   return [done = std::move(reply)](Result<home::LibraryAnswer> answer) {
     if (auto* page = answer ? std::get_if<home::ItemsPage>(&answer.value()) : nullptr) {
-      std::ranges::for_each(page->items, describe_rendered);
+      for (auto& item : page->items) {
+        home::describe_rendered(item, home::Withheld::all_but_songs);
+      }
     }
     done(answer);
   };
@@ -222,8 +192,9 @@ void GrantSource::ask(const NodeId& home, const home::LibraryQuestion& question,
   } else if (grant_.kind != home::GrantKind::link) {
     below_.ask_as(grant_.id, home, question, std::move(reply));
   } else if (const auto narrowed = within_link(question, grant_.id)) {
+    const bool is_of_0_9 = home::withheld_by(grant_) == home::Withheld::all_but_songs;
     below_.ask(home, *narrowed,
-               grant_.hides_originals ? describing_rendered(std::move(reply)) : std::move(reply));
+               is_of_0_9 ? describing_rendered(std::move(reply)) : std::move(reply));
   } else {
     refuse(ErrorCode::not_allowed);
   }

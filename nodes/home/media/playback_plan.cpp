@@ -1,5 +1,6 @@
 #include "nodes/home/media/playback_plan.hpp"
 
+#include "actors/access/hidden_place.hpp"
 #include "nodes/home/media/device_limits.hpp"
 #include "nodes/home/media/encoding.hpp"
 #include "nodes/home/media/film_plan.hpp"
@@ -103,7 +104,7 @@ PlaybackPlan plan_song(const home::Item& song, const DeviceAbilities& device,
 }
 
 PlaybackPlan plan_photo(const home::Item& photo, const DeviceAbilities& device) {
-  if (device_plays(device, photo, RenditionFormat::original)) {
+  if (!home::is_withheld(photo) && device_plays(device, photo, RenditionFormat::original)) {
     return {.picture = {Handling::keep, std::string(reason_to_keep)}};
   }
   return {PlaybackMethod::transcode,

@@ -1,5 +1,6 @@
 #include "nodes/home/media/serve_archive.hpp"
 
+#include "actors/access/hidden_place.hpp"
 #include "messages/base/text.hpp"
 #include "nodes/common/http/problem.hpp"
 #include "nodes/home/media/archive_files.hpp"
@@ -20,15 +21,17 @@ class ArchiveResponse final : public StreamConsumer,
                               public std::enable_shared_from_this<ArchiveResponse> {
  public:
   ArchiveResponse(MediaSource& source, const NodeId& home, http::ExchangePtr exchange,
-                  http::Response head, bool hides_originals)
-      : source_(source),
-        home_(home),
-        exchange_(std::move(exchange)),
-        head_(std::move(head)),
-        hides_originals_(hides_originals) {}
+                  http::Response head)
+      : source_(source), home_(home), exchange_(std::move(exchange)), head_(std::move(head)) {}
   ~ArchiveResponse() override { finish(); }
 
   void start(const home::Item& container) {
+    name_ = container.artist.empty() ? container.title : container.artist + " - " + container.title;
+    // A link that release 0.9 has made keeps its entries, so only the archive's name tells.
+    names_videos_ = !home::is_withheld(container);
+    if (const auto missing = container.context.playlist.missing_count; missing != 0) {
+      left_out_ = "Entries whose files are gone: " + std::to_string(missing) + "\r\n";
+    }
     const auto self = shared_from_this();
     exchange_->on_client_gone([self] { self->finish(); });
     list_archive_files(
@@ -69,7 +72,7 @@ class ArchiveResponse final : public StreamConsumer,
     // A picture is rendered before its first byte is sent.
     if (error.code == ErrorCode::not_convertible && stream_ && is_rendered(files_[current_])) {
       stream_.reset();
-      left_out_ += files_[current_].path + "\r\n";
+      left_out_ += "Damaged, or could not be converted: " + files_[current_].path + "\r\n";
       files_.erase(files_.begin() + static_cast<std::ptrdiff_t>(current_));
       entries_.erase(entries_.begin() + static_cast<std::ptrdiff_t>(current_));
       go_on();
@@ -80,20 +83,25 @@ class ArchiveResponse final : public StreamConsumer,
   }
 
  private:
-  [[nodiscard]] bool is_rendered(const ArchiveFile& file) const {
-    return hides_originals_ && file.kind == home::ItemKind::image;
+  [[nodiscard]] static bool is_rendered(const ArchiveFile& file) {
+    return file.is_withheld && file.kind == home::ItemKind::image;
   }
 
   void on_files(const std::vector<ArchiveFile>& files) {
-    files_ = files;
-    std::erase_if(files_, [this](const ArchiveFile& file) {
-      return hides_originals_ && file.kind == home::ItemKind::video;
-    });
+    for (const auto& file : files) {
+      if (!file.is_withheld || is_rendered(file)) {
+        files_.push_back(file);
+      } else if (names_videos_) {
+        left_out_ += "Can be played, but not downloaded: " + file.path + "\r\n";
+      }
+    }
     if (files_.empty()) {
-      on_failed(
-          {ErrorCode::not_allowed, "this link plays its videos, but does not give their files"});
+      on_failed({ErrorCode::not_allowed, "these videos can be played, but not downloaded"});
       return;
     }
+    const auto* ending = files_.size() == files.size() ? ".zip" : " (without videos).zip";
+    head_.fields.set("content-disposition", attachment_field(portable_name(name_ + ending)));
+    has_length_ = left_out_.empty() && std::ranges::none_of(files_, is_rendered);
     for (const auto& file : files_) {
       entries_.push_back({file.path, file.size, file.added_at_ms});
     }
@@ -114,8 +122,7 @@ class ArchiveResponse final : public StreamConsumer,
     begin();
     Bytes end;
     if (!left_out_.empty()) {
-      const auto text = "These pictures are damaged, or could not be converted:\r\n" + left_out_;
-      const Bytes note(text.begin(), text.end());
+      const Bytes note(left_out_.begin(), left_out_.end());
       const auto crc = static_cast<std::uint32_t>(::crc32_z(0, note.data(), note.size()));
       const auto& entry = entries_.emplace_back(ZipEntry{"Left out.txt", note.size(), 0, crc});
       for (const auto& part : {zip_entry_head(entry), note, zip_entry_tail(entry)}) {
@@ -129,8 +136,7 @@ class ArchiveResponse final : public StreamConsumer,
 
   void begin() {
     if (!std::exchange(has_begun_, true)) {
-      exchange_->begin(std::move(head_),
-                       hides_originals_ ? http::length_unknown : zip_size(entries_));
+      exchange_->begin(std::move(head_), has_length_ ? zip_size(entries_) : http::length_unknown);
     }
   }
 
@@ -147,7 +153,7 @@ class ArchiveResponse final : public StreamConsumer,
     if (!queue_.empty()) {
       write_next();
     } else if (current_ == files_.size()) {
-      if (hides_originals_) {
+      if (!has_length_) {
         exchange_->end();
       }
       finish();
@@ -188,10 +194,12 @@ class ArchiveResponse final : public StreamConsumer,
   NodeId home_;
   http::ExchangePtr exchange_;
   http::Response head_;
-  bool hides_originals_;
+  std::string name_;
+  bool names_videos_ = true;
+  bool has_length_ = false;
   std::vector<ArchiveFile> files_;
   std::vector<ZipEntry> entries_;  ///< One for each of `files_`.
-  std::string left_out_;           ///< The paths of the pictures that failed, a line each.
+  std::string left_out_;           ///< A line for each file that the archive lacks.
   std::size_t current_ = 0;
   std::shared_ptr<MediaStream> stream_;
   std::deque<std::pair<Bytes, bool>> queue_;  ///< True for bytes of the stream.
@@ -202,25 +210,20 @@ class ArchiveResponse final : public StreamConsumer,
 
 }  // namespace
 
-// NOLINTNEXTLINE(readability-function-size): the last two parameters are optional.
 void serve_archive(MediaSource& source, const NodeId& home, const home::Item& container,
-                   http::ExchangePtr exchange, http::Fields fields, bool hides_originals) {
+                   http::ExchangePtr exchange, http::Fields fields) {
   if (!has_archive(container)) {
     exchange->respond(http::problem_of(
         {ErrorCode::value_invalid,
          "this item has no archive: ask for an album, an artist, a folder or a playlist"}));
     return;
   }
-  const auto& artist = container.artist;
-  const auto name = artist.empty() ? container.title : artist + " - " + container.title;
   http::Response head;
   head.fields = std::move(fields);
   head.fields.set("content-type", "application/zip");
-  head.fields.set("content-disposition", attachment_field(portable_name(name + ".zip")));
   head.fields.set("accept-ranges", "none");
   head.fields.set("cache-control", "no-store");
-  std::make_shared<ArchiveResponse>(source, home, std::move(exchange), std::move(head),
-                                    hides_originals)
+  std::make_shared<ArchiveResponse>(source, home, std::move(exchange), std::move(head))
       ->start(container);
 }
 

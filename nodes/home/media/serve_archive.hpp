@@ -8,14 +8,14 @@
 
 namespace hearth::media {
 
-/// Answers a GET or HEAD with the files of `container` as a ZIP archive, which is streamed and has
-/// a length. `fields` are added to an answer that is no error. Errors become problem documents.
-/// With `hides_originals` it has rendered photos and no videos, and its length is unknown.
+/// Answers a GET or HEAD with the files of `container` as a ZIP archive, which is streamed.
+/// `fields` are added to an answer that is no error. Errors become problem documents. Withheld
+/// photos are rendered, and withheld videos are left out. "Left out.txt" names what the archive
+/// lacks. Only an archive of all the original files has a length.
 ///
 /// Call it on the loop's thread. `source` must live until the exchange is over.
 void serve_archive(MediaSource& source, const NodeId& home, const home::Item& container,
-                   http::ExchangePtr exchange, http::Fields fields = {},
-                   bool hides_originals = false);
+                   http::ExchangePtr exchange, http::Fields fields = {});
 
 /// The Content-Disposition of a download (RFC 6266).
 [[nodiscard]] std::string attachment_field(std::string_view file_name);

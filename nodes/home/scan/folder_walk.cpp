@@ -192,10 +192,8 @@ class Walk {
     const auto* known = look_up(item_id_of(root_, path));
     note_key(known, folder.disk.key);
     folder.is_known = known != nullptr;
-    // Substitute keys are even, and change with a folder's content.
     folder.is_replaced = (parent != nullptr && parent->is_replaced) ||
-                         (known != nullptr && known->disk.key != folder.disk.key &&
-                          (is_inode_key(known->disk.key) || is_inode_key(folder.disk.key)));
+                         (known != nullptr && known->disk.key != folder.disk.key);
     folder.is_unchanged = known != nullptr && known->disk == folder.disk;
     has_content_ = has_content_ || (parent != nullptr && folder.is_unchanged);
     return folder;

@@ -27,7 +27,7 @@ struct FoundFolder {
   std::uint64_t device = 0;
   bool has_stable_inodes = false;
   bool is_known = false;
-  bool is_replaced = false;  ///< It or a folder above it has another inode than the known one.
+  bool is_replaced = false;  ///< It or a folder above it has another key than the known one.
   bool is_unchanged = false;
   bool has_known_media = false;  ///< It holds an item that needs no probing.
   bool is_shown = false;         ///< The run has reported it.

@@ -122,7 +122,7 @@ void clean(ItemDetails& details) {
     clean(value);
   }
   std::erase_if(details.tags, [](const auto& tag) {
-    return tag.second.empty() || text_tag_named(tag.first) == nullptr;
+    return tag.second.empty() || (text_tag_named(tag.first) == nullptr && tag.first != "gps");
   });
   for (auto& chapter : details.chapters) {
     clean(chapter.title, limits::name_bytes_max);

@@ -1,5 +1,7 @@
 // Streams, downloads and covers.
 
+#include "actors/access/hidden_place.hpp"
+#include "nodes/home/media/archive_files.hpp"
 #include "nodes/home/media/download.hpp"
 #include "nodes/home/media/key_frames.hpp"
 #include "nodes/home/media/serve_archive.hpp"
@@ -99,6 +101,10 @@ void download(const CallPtr& call) {
     fields.add("content-disposition", media::attachment_field(whole.file_name));
     media::Fetch fetch;
     fetch.rendition = whole.rendition;
+    if (item.kind == home::ItemKind::image && home::is_withheld(item)) {
+      fetch.rendition = {home::RenditionFormat::jpeg, media::rendered_side_max,
+                         media::rendered_side_max};
+    }
     serve_item(call, item, fetch, std::move(fields));
   });
 }
@@ -117,7 +123,7 @@ void serve_cover(const CallPtr& call, const ItemId& id, std::uint32_t side) {
       return;
     }
     media::Fetch fetch;
-    if (side == 0 && item.kind == home::ItemKind::audio) {
+    if (side == 0 && item.kind == home::ItemKind::audio && !item.art_extension.empty()) {
       fetch.part = home::StreamPart::art;
     } else {
       const auto bound =

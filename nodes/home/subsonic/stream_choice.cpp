@@ -1,5 +1,6 @@
 #include "nodes/home/subsonic/stream_choice.hpp"
 
+#include "actors/access/hidden_place.hpp"
 #include "messages/base/text.hpp"
 #include "nodes/common/http/text.hpp"
 #include "nodes/home/media/encoding.hpp"
@@ -77,7 +78,7 @@ home::Rendition choose_rendition(const home::Item& item, const StreamOptions& op
   }
   media::DeviceAbilities app{.width_max = options.width_max, .height_max = options.height_max};
   const bool has_format = named == RenditionFormat::original || options.format == item.extension;
-  if (options.format == "raw" ||
+  if ((options.format == "raw" && !home::is_withheld(item)) ||
       (has_format && options.start_ms == 0 &&
        media::plan_playback(item, app, choices).method == media::PlaybackMethod::original)) {
     return {};

@@ -37,7 +37,10 @@ class ChosenFilesTest(unittest.TestCase):
         """Links to an album of them, and to the first by itself."""
         ids = [self.items()[each]["id"] for each in contents]
         album = self.pc.call("POST", "playlists", {"name": "Album", "items": ids}, 201)["id"]
-        self.links = [self.pc.call("POST", "links", {"item": x}, 201) for x in (album, ids[0])]
+        self.links = [
+            self.pc.call("POST", "links", {"item": x, "originals": True}, 201)
+            for x in (album, ids[0])
+        ]
 
     def fetch(self, link, url):
         steps = urllib.parse.urlsplit(url).path.split("/")

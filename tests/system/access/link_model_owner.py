@@ -222,7 +222,10 @@ class Owner:
         hides_place = hides_place or self.hides_place()
         if len(self.links) == LINKS_MAX:
             self.pc.call("DELETE", f"links/{self.links.pop(0).id}", status=204)
-        made = self.pc.call("POST", "links", {"item": item, "originals": not hides_place}, 201)
+        wish = {"item": item, "originals": not hides_place}
+        if hides_place and self.clock % 3:  # That is the default.
+            del wish["originals"]
+        made = self.pc.call("POST", "links", wish, 201)
         link = Link(kind, made["id"], made["url"].rsplit("/", 1)[1], item, self.clock, hides_place)
         self.links.append(link)
         self.choose(link, contents)

@@ -25,7 +25,7 @@ def exif(name, orientation):
 
 
 class PlacedDisk(Disk):
-    """Photos and videos tell where they were taken, and untagged recordings end in silence."""
+    """Photos and clips tell where they were taken, and untagged recordings end in silence."""
 
     def __init__(self, work, songs_end_in_silence):
         self.songs_end_in_silence = songs_end_in_silence
@@ -33,7 +33,7 @@ class PlacedDisk(Disk):
         super().__init__(work)
         (subtitles := self.bin / "place.srt").write_bytes(SUBTITLES)
         for end in (*CLIPS, ".mkv"):
-            tags = ("location", "comment", "title", "artist") if end in CLIPS else ("location",)
+            tags = ("location", "comment", "title", "artist") if end in CLIPS else ()
             self.samples[end] = make(
                 self.bin / f"placed{SECONDS[end]}{end}",
                 [f"color=s=32x32:r=1:d={SECONDS[end]}"],

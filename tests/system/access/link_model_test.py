@@ -95,7 +95,11 @@ class LinkModelTest(unittest.TestCase):
         base = f"/api/v1/shared/{link.secret}"
         top = json.loads(self.fetch(base) or "{}").get("item", {})
         if archive := "zipUrl" in top and self.fetch(top["zipUrl"]):
-            self.assertFalse(any(map(tells_place, unzipped(archive).values())), link)
+            files = unzipped(archive)
+            self.assertFalse(any(map(tells_place, files.values())), link)
+            told = "\n".join(files) + files.get("Left out.txt", b"").decode()
+            for item in json.loads(self.fetch(f"{base}/items?limit=500"))["items"]:
+                self.assertIn(item["fileName"].rsplit(".", 1)[0], told, "the archive is silent")
         for content, owned in self.owner.items.items():
             if not (shown := self.fetch(f"{base}/items/{owned['id']}")):
                 continue
@@ -108,7 +112,7 @@ class LinkModelTest(unittest.TestCase):
                 frame = re.search(rb"\xff[\xc0\xc2]", jpeg).start()
                 size = struct.unpack_from(">HH", jpeg, frame + 5)[::-1]
                 self.assertEqual(size, size_of(self.owner.disk.look_of(content)[0]), content)
-            elif item["kind"] == "audio":
+            elif item["kind"] == "audio" or item["role"] in ("film", "episode"):
                 self.assertEqual(self.fetch(item["mediaUrl"]), content.data)
             elif content.name not in self.played:  # Converting takes long.
                 self.played.add(content.name)

@@ -1,15 +1,17 @@
-"""A link that hides originals tells no guest where a photo or a clip was taken."""
+"""A link tells no guest where a photo or a clip was taken, unless it asks for the originals."""
 
 import io
 import json
 import struct
 import unittest
 import urllib.parse
+import urllib.request
 import zipfile
 
 from ffmpeg_tools import make
 from home.backup_site import HomeTest
 from library.catalogue.prober_test import heic_from, with_app1
+from suite import PATIENCE
 
 LATITUDE = struct.pack("<6I", 48, 1, 51, 1, 277231, 10000)
 PLACE = b"+48.8577+002.2950/"
@@ -61,6 +63,15 @@ def make_trip(folder, work):
     ]
     for name, content in zip(PHOTOS, contents, strict=True):
         (folder / name).write_bytes(content)
+
+
+def make_works(folder):
+    """A song, a film and their cover, none of which has a place."""
+    return [
+        make(folder / "Song.mp3", ["sine=d=1"], "-metadata title=Song"),
+        make(folder / "Fox (2015).mkv", ["color=s=32x32:r=1:d=8"]),
+        make(folder / "cover.jpg", ["color=navy:s=32x32"], "-frames 1"),
+    ]
 
 
 def tells_place(data):
@@ -161,7 +172,7 @@ class LinkPlaceTest(HomeTest):
         self.assertTrue(all(map(tells_place, before.values())))
         roles = set()
         for target in (self.folder, album, *self.files):
-            link = self.link(target, originals=False)
+            link = self.link(target)
             for item in self.items_of(link):
                 with self.subTest(link=target["title"], item=item["title"]):
                     self.assert_hides_place(link, item)
@@ -171,9 +182,10 @@ class LinkPlaceTest(HomeTest):
         )
         self.assertEqual({file: file.read_bytes() for file in self.trip.iterdir()}, before)
 
-    def test_the_archive_has_rendered_photos_and_no_videos(self):
-        link = self.link(self.folder, originals=False)
+    def test_the_archive_has_rendered_photos_and_names_the_clips_that_it_lacks(self):
+        link = self.link(self.folder)
         files = unzipped(self.fetch(self.items_of(link)[0]["zipUrl"]))
+        self.assertRegex(files.pop("Left out.txt").decode(), r"(?s)IMG_1.mov.*Waves.mp4")
         self.assertEqual(sorted(files), [name.replace(".heic", ".jpg") for name in PHOTOS])
         for name, data in files.items():
             self.assertEqual(data[:2], b"\xff\xd8", name)
@@ -185,9 +197,9 @@ class LinkPlaceTest(HomeTest):
         for at, name in enumerate(("Awry.heic", "Torn.heic")):  # The first and the last.
             (self.trip / name).write_bytes(head.ljust(len(whole), bytes([at])))
         self.pc.rescan()
-        link = self.link(self.folder, originals=False)
+        link = self.link(self.folder)
         files = unzipped(self.fetch(self.items_of(link)[0]["zipUrl"]))
-        self.assertRegex(files.pop("Left out.txt").decode(), r"Awry.jpg\s+\S*Torn.jpg")
+        self.assertRegex(files.pop("Left out.txt").decode(), r"Awry.jpg\s+.*Torn.jpg")
         self.assertEqual(sorted(files), [name.replace(".heic", ".jpg") for name in PHOTOS])
 
     def test_a_clip_has_no_subtitles_and_no_comment_but_a_film_keeps_its_subtitles(self):
@@ -229,28 +241,82 @@ class LinkPlaceTest(HomeTest):
         song = make(self.trip / "Song.mp3", ["sine=d=1"], "-metadata title=Song")
         (self.trip / "Bay.jpg").rename(self.trip / "cover.jpg")
         self.pc.rescan()
-        link = self.link(self.child("Song.mp3", self.folder), originals=False)
+        link = self.link(self.child("Song.mp3", self.folder))
         (item,) = self.items_of(link)
         self.assertEqual(self.fetch(item["mediaUrl"]), song.read_bytes())
         self.assertFalse(tells_place(self.fetch(item["thumbnailUrl"])))
         self.assertEqual(self.pc.at_public(item["mediaUrl"].replace("/media/", "/art/"))[0], 403)
 
     def test_the_choice_outlasts_a_confirmation_and_a_restart(self):
-        link = self.link(self.folder, originals=False)
+        link = self.link(self.folder)
         (listed,) = self.pc.call("GET", "links")["links"]
         self.pc.call("POST", f"links/{listed['id']}/confirm")
         self.pc.up().scanned()
         self.assertIs(self.pc.call("GET", "links")["links"][0]["originals"], False)
         self.assert_hides_place(link, self.items_of(link)[1])
 
-    def test_a_link_that_does_not_ask_gives_the_files_as_they_are(self):
+    def test_a_link_that_asks_for_the_originals_gives_the_files_as_they_are(self):
         on_disk = {file.name: file.read_bytes() for file in self.trip.iterdir()}
-        for wishes in ({}, {"originals": True}):
-            folder, *items = self.items_of(self.link(self.folder, **wishes))
+        typed = self.pc.ask("link", "create", "Trip", "--originals")["url"]
+        links = self.link(self.folder, originals=True), typed.replace("/s/", "/api/v1/shared/")
+        self.pc.up().scanned()
+        for link in links:
+            folder, *items = self.items_of(link)
             files = items[: len(on_disk)]
             given = {each["fileName"]: self.fetch(each["mediaUrl"]) for each in files}
             self.assertEqual(given, on_disk)
             self.assertEqual(unzipped(self.fetch(folder["zipUrl"])), on_disk)
+
+    def test_the_command_and_a_subsonic_app_hide_the_place(self):
+        app = self.pc.call("POST", "app-passwords", {"name": "Car"}, 201)
+        query = f"apiKey={app['password']}&v=1.16.1&c=t&f=json&id={self.folder['id']}"
+        answer = json.loads(self.fetch(f"/rest/createShare?{query}"))["subsonic-response"]
+        for made in (answer["shares"]["share"][0], self.pc.ask("link", "create", "Trip")):
+            link = made["url"].replace("/s/", "/api/v1/shared/")
+            for item in self.items_of(link):
+                self.assert_hides_place(link, item)
+
+    def test_songs_and_films_download_whole_and_a_later_photo_hides_its_place(self):
+        works = {file.name: file.read_bytes() for file in make_works(self.music / "Works")}
+        self.pc.rescan()
+        link = self.link(self.child("Works"))
+        folder, *items = self.items_of(link)
+        self.assertEqual({each["fileName"]: self.fetch(each["mediaUrl"]) for each in items}, works)
+        self.assertEqual(unzipped(self.fetch(folder["zipUrl"])), works)
+        (self.trip / "Bay.jpg").rename(self.music / "Works/Bay.jpg")
+        self.pc.rescan()
+        (bay,) = (each for each in self.items_of(link) if each["title"] == "Bay")
+        self.assert_hides_place(link, bay)
+        files = unzipped(self.fetch(folder["zipUrl"]))
+        self.assertFalse(tells_place(files.pop("Bay.jpg")))
+        self.assertEqual(files, works)
+
+    def test_the_name_of_a_cover_or_an_episode_gives_no_place_away(self):
+        undated = exif_with_place().replace(b"2023:08:01 10:00:00", bytes(19))
+        plain = make(self.work / "plain.jpg", ["color=s=32x32"], "-frames 1").read_bytes()
+        (self.trip / "poster.jpg").write_bytes(with_app1(plain, b"Exif\0\0" + undated))
+        (self.trip / "Waves.mp4").rename(self.trip / "Trip S01E01.mp4")
+        self.pc.rescan()
+        link = self.link(self.folder)
+        for item in self.items_of(link):
+            self.assert_hides_place(link, item)
+
+    def test_the_archive_of_a_playlist_has_all_parts_of_a_film_and_counts_what_is_gone(self):
+        names = [f"Long Day (2004) cd{part}.mkv" for part in (1, 2)]
+        for seconds, name in enumerate(names, 4):
+            make(self.music / "Films" / name, [f"color=s=32x32:r=1:d={seconds}"])
+        self.pc.rescan()
+        items = self.child(names[0], self.child("Films")), self.child("Bay.jpg", self.folder)
+        wish = {"name": "Evening", "items": [each["id"] for each in items]}
+        playlist = self.pc.call("POST", "playlists", wish, 201)
+        (self.trip / "Bay.jpg").unlink()
+        self.pc.rescan()
+        with urllib.request.urlopen(playlist["zipUrl"], timeout=PATIENCE) as answer:
+            files = unzipped(answer.read())
+        self.assertIn(b"gone: 1", files.pop("Left out.txt"))
+        self.assertEqual([name[5:] for name in files], names)
+        shared = unzipped(self.fetch(self.items_of(self.link(playlist))[0]["zipUrl"]))
+        self.assertEqual(shared, files)
 
     def test_the_wish_must_be_a_boolean(self):
         self.pc.call("POST", "links", {"item": self.folder["id"], "originals": "no"}, 400)

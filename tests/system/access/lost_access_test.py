@@ -38,7 +38,7 @@ class AccessSite(HomeTest):
 
     def link(self, what):
         self.rescan()
-        return self.pc.ask("link", "create", what)
+        return self.pc.ask("link", "create", what, "--originals")
 
     def shows(self, link):
         """Whether the link works after a scan. The list of links and the doctor must agree."""

@@ -202,7 +202,7 @@ class Household:
         return f"make {name}"
 
     def link_to(self, item, roots):
-        link = self.pc.call("POST", "links", {"item": item}, 201)
+        link = self.pc.call("POST", "links", {"item": item, "originals": True}, 201)
         secret = link["url"].rsplit("/", 1)[1]
         return self.admit(Guest, Grant("links", link["id"], roots), f"/api/v1/shared/{secret}/", {})
 
@@ -285,6 +285,7 @@ class Household:
         wish = {
             "home": self.pc.base.removeprefix("homes/"),
             "account": self.friend.grant.id,
+            "originals": True,  # The model knows a file by its size.
             "folder": self.pc.call(
                 "GET",
                 "folder?" + urllib.parse.urlencode({"path": path}, quote_via=urllib.parse.quote),

@@ -68,7 +68,8 @@ class SuspensionTest(unittest.TestCase):
         wait_for("Bob's gateway", lambda: "node.ready" in waiting.log.read_text())
         self.guest.ready_file.write_text(
             json.dumps({"token": (gateway.data / "token").read_text().strip()}))
-        share = {"home": self.home, "account": cluster.api("accounts/bob")["id"]}
+        share = {"home": self.home, "account": cluster.api("accounts/bob")["id"],
+                 "everything": True}
         self.assertLess(cluster.request("/api/v1/shares", method="POST", body=json.dumps(share))[0],
                         300)
         wait_for("the share", lambda: self.browses(self.guest) == 200, pause=0.5)

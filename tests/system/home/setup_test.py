@@ -122,7 +122,8 @@ class SetupTest(unittest.TestCase):
                          ("ann", True, home))
         share = {"home": home, "account": page.get("accounts/ben")["id"]}
         page.call("POST", "shares", {**share, "everything": False}, 400)
-        page.call("POST", "shares", share)
+        page.call("POST", "shares", share, 400)
+        page.call("POST", "shares", {**share, "everything": True})
         wait_for("the friend to see the share", lambda: track in friend.attempt(
             "library", "ls", "--view", "tracks", "--json").stdout, pause=0.5)
         self.assertIn("ben", self.pc.run("share", "ls"))

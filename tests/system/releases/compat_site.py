@@ -205,7 +205,8 @@ class Site:
         self.scanned("ann-gateway")
         self.person("ann", "share", "create", "Attic:Music", "--to", "bob", "--yes")
         self.end_share()
-        self.person("ann", "share", "create", "Attic:Photos", "--to", "bob", "--yes")
+        whole = ["--originals"] * (b"--originals" in self.run("client", "share", "create", "-h"))
+        self.person("ann", "share", "create", "Attic:Photos", "--to", "bob", "--yes", *whole)
         self.pair("bob", "bob-gateway")
 
     def end_share(self):

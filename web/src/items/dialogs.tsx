@@ -3,14 +3,13 @@
 import { mdiDownload, mdiImage, mdiLinkVariant, mdiPlaylistMusic, mdiShareVariant } from "@mdi/js";
 import { Fragment } from "preact";
 import { useRef, useState } from "preact/hooks";
-import { type ApiError, get, send, urlOf } from "../requests/client";
+import { get, send, urlOf } from "../requests/client";
 import {
   childrenOf,
   fetchAll,
   fetchFiles,
   fetchItem,
   fetchPhotoAlbums,
-  fetchQueue,
   homePath,
 } from "../requests/library";
 import type { Item, Link, PlaylistExport } from "../api/types";
@@ -22,9 +21,10 @@ import { saveText, saveUrl } from "../browser/save";
 import { useLoad } from "../ui/use_load";
 import { offerUndo, tell } from "../state/notices";
 import { can, hrefOf, revision } from "../state/session";
-import { Button, Check, Field, Form, Icon, Select } from "../ui/controls";
+import { Button, Field, Form, Icon, Select } from "../ui/controls";
 import { Dialog, openDialog, openTask } from "../ui/dialog";
 import { Entry } from "../ui/entry";
+import { PlaceChoice } from "../ui/place_choice";
 import { Copyable, QrCode } from "../ui/secret";
 import { Loaded } from "../ui/states";
 import { byTime } from "../library/album_order";
@@ -162,46 +162,22 @@ function growthOf({ kind, collection, rules }: Item): string | undefined {
     : undefined;
 }
 
-/** The home queues covers and posters only where it finds no other picture. */
-const isArtwork = ({ fileName = "", takenAt }: Item) =>
-  !takenAt && /(^|-)(cover|folder|front|albumart|poster|fanart|thumb)/i.test(fileName);
-
-/** Whether a link should hide the item's originals at first. Undefined: it has only music. */
-async function hasPhotos(item: Item): Promise<boolean | undefined> {
-  if (isPhoto(item) || item.photoAlbum) return true;
-  if (item.kind === "video" || item.episodeCount) return false;
-  if (item.kind !== "container" || !/^(playlist.*)?$/.test(item.collection ?? "")) return undefined;
-  // The home refuses if there is none. Any other failure is no reason to give the originals.
-  const has = (kind: string, limit: number, fits: (file: Item) => boolean) =>
-    fetchQueue(childrenOf(item), { kind, limit }).then(
-      ({ items }) => items.some(fits),
-      (error: ApiError) => error.isPassing,
-    );
-  const found = [has("image", 20, (file) => !isArtwork(file)), has("video", 200, isPhoto)];
-  return (await Promise.all(found)).includes(true);
-}
-
-const placeNote = (givesOriginals: boolean) =>
-  givesOriginals
-    ? t("Original photos and videos can carry the place where they were taken.")
-    : t(
-        "Photos go out as JPEG pictures without the place where they were taken, which originals can carry. Videos play, but cannot be downloaded.",
-      );
+/** A folder or a playlist may get its first photo after it was shared. */
+const mayHoldPhotos = (item: Item) =>
+  isPhoto(item) || (item.kind === "container" && /^(playlist.*)?$/.test(item.collection ?? ""));
 
 interface NewLinkProps {
   item: Item;
   warning?: string;
   photos?: Item[];
-  /** What the dialog chooses at first. Undefined: it offers no choice. */
-  hidesAtFirst?: boolean;
   onCreated?: () => void;
 }
 
 /** Photos become an album when their link is created. */
-function NewLink({ item, warning, photos, hidesAtFirst, onCreated }: NewLinkProps) {
+function NewLink({ item, warning, photos, onCreated }: NewLinkProps) {
   const album = useRef<Item>();
   const [link, setLink] = useState<Link>();
-  const [hides, setHides] = useState(hidesAtFirst);
+  const [hides, setHides] = useState<boolean | undefined>(mayHoldPhotos(item) || undefined);
   const growth = growthOf(photos ? { ...item, collection: "playlist" } : item);
   const create = async (days: string) => {
     if (photos)
@@ -212,7 +188,7 @@ function NewLink({ item, warning, photos, hidesAtFirst, onCreated }: NewLinkProp
     const body = {
       item: (album.current ?? item).id,
       expiresInS: days ? Number(days) * 86_400 : undefined,
-      originals: hides ? false : undefined,
+      originals: hides === undefined ? undefined : !hides,
     };
     setLink(await send<Link>("POST", `${homePath(item.home)}/links`, body));
     onCreated?.();
@@ -245,16 +221,7 @@ function NewLink({ item, warning, photos, hidesAtFirst, onCreated }: NewLinkProp
       ) : (
         <Form submit={t("Create link")} onSubmit={(read) => create(read("days"))}>
           <Select label={t("Expires")} name="days" options={lifetimes} />
-          {hides !== undefined && (
-            <>
-              <Check
-                label={t("Hide where photos were taken")}
-                checked={hides}
-                onChange={setHides}
-              />
-              <p class="about">{placeNote(!hides)}</p>
-            </>
-          )}
+          {hides !== undefined && <PlaceChoice hides={hides} onChange={setHides} />}
         </Form>
       )}
     </Dialog>
@@ -262,8 +229,8 @@ function NewLink({ item, warning, photos, hidesAtFirst, onCreated }: NewLinkProp
 }
 
 export async function shareLink(item: Item): Promise<void> {
-  const [hides, warning] = await Promise.all([hasPhotos(item), warningFor(item.home)]);
-  void openDialog(() => <NewLink item={item} warning={warning} hidesAtFirst={hides} />);
+  const warning = await warningFor(item.home);
+  void openDialog(() => <NewLink item={item} warning={warning} />);
 }
 
 /** Names photos by their first and last day. */
@@ -279,13 +246,7 @@ export async function sharePhotos(chosen: Item[]): Promise<boolean> {
   const item = second ? { ...first, title: nameOfPhotos(photos) } : first;
   const warning = await warningFor(item.home);
   return openTask((done) => (
-    <NewLink
-      item={item}
-      warning={warning}
-      photos={second && photos}
-      hidesAtFirst
-      onCreated={done}
-    />
+    <NewLink item={item} warning={warning} photos={second && photos} onCreated={done} />
   ));
 }
 

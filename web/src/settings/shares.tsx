@@ -10,6 +10,7 @@ import { Avatar } from "../ui/avatar";
 import { Button, Check, Field, Form, Select, verbatim } from "../ui/controls";
 import { confirm } from "../ui/dialog";
 import { Entry, Panel } from "../ui/entry";
+import { PlaceChoice } from "../ui/place_choice";
 import { deviceName, tellWithHomes, type PanelProps } from "./household";
 import { t } from "../words/words";
 
@@ -36,6 +37,7 @@ function ShareEntry({ share, household, reload }: PanelProps & { share: Share })
       picture={<Avatar name={grantee} path={`/avatars/${account.id}`} />}
       about={facts(
         share.lost && t("Shows nothing, because its folder is gone"),
+        share.originals === false && t("Hides where photos were taken"),
         expiresAt
           ? t("With {name}, until {time}", { name: grantee, time: when(expiresAt) })
           : t("With {name}, without an end", { name: grantee }),
@@ -50,9 +52,17 @@ function ShareEntry({ share, household, reload }: PanelProps & { share: Share })
   );
 }
 
+const outcomeOf = (originals: boolean | undefined, { name }: OtherAccount) =>
+  originals === undefined
+    ? t(
+        "It is shared, but the home has not confirmed your choice for photos. A home of release 0.9 always gives the originals.",
+      )
+    : t("{name} sees it now.", { name });
+
 function NewShare({ household, reload }: PanelProps) {
   const homes = household.devices.filter(({ kind }) => kind === "home");
   const [everything, setEverything] = useState(false);
+  const [hides, setHides] = useState(true);
   const share = async (read: (name: string) => string, form: HTMLFormElement) => {
     const [home, path, end] = [read("home"), read("folder"), read("end")];
     if (!path && !everything) throw new Error(t("Name a folder, or choose Everything."));
@@ -75,10 +85,12 @@ function NewShare({ household, reload }: PanelProps) {
     const expiresAt = end
       ? new Date(`${end}T23:59:59`).toISOString().replace(/\.\d+Z$/, "Z")
       : undefined;
-    await send("POST", "/shares", { home, account: account.id, folder, expiresAt });
+    const wish = { home, account: account.id, folder, everything, originals: !hides, expiresAt };
+    const { originals } = await send<Change>("POST", "/shares", wish);
     form.reset();
     setEverything(false);
-    tell(t("{name} sees it now.", { name: account.name }));
+    setHides(true);
+    tell(outcomeOf(originals, account));
     reload();
   };
   if (homes.length === 0) return null;
@@ -108,6 +120,7 @@ function NewShare({ household, reload }: PanelProps) {
         type="date"
         hint={t("Leave it empty for a share without an end.")}
       />
+      <PlaceChoice hides={hides} onChange={setHides} />
     </Form>
   );
 }

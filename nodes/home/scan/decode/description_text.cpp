@@ -421,8 +421,10 @@ void take_film_tags(const std::function<std::string(const char*)>& tag, ProbeAns
         "com.apple.quicktime.location.ISO6709", "com.android.version", "make", "firmware"}) {
     facts.role = tag(key).empty() ? facts.role : VideoRole::clip;
   }
-  if (tag("location").find_first_of("+-") == 0) {  // Coordinates, as in ISO 6709.
+  if (tag("location").find_first_of("+-") == 0 ||  // Coordinates, as in ISO 6709.
+      !tag("com.apple.quicktime.location.ISO6709").empty()) {
     facts.role = VideoRole::clip;
+    answer.details.tags["gps"] = "yes";  // Its name or an NFO file may yet give it another role.
   }
   facts.plot = tag("synopsis").empty() ? tag("description") : tag("synopsis");
   facts.series = tag("show");

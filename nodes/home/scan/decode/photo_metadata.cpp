@@ -30,6 +30,7 @@ enum ExifTag : std::uint16_t {
   exif_modified = 0x0132,
   exif_artist = 0x013B,
   exif_directory = 0x8769,
+  exif_gps_directory = 0x8825,
   exif_original = 0x9003,
   exif_digitized = 0x9004,
   exif_modified_offset = 0x9010,
@@ -217,6 +218,12 @@ int read_photo_metadata(const ByteSource& exif, std::string_view xmp, ProbeAnswe
     tags.add("keywords", xmp_text(xmp, name));
   }
   std::move(tags).fill(answer);
+  // Without a camera's name, only this tells a link that "cover.jpg" is no mere artwork.
+  if (!answer.details.tags.contains("camera") &&
+      (fields.number(exif_gps_directory) != 0 ||
+       xmp.find("GPSLatitude") != std::string_view::npos)) {
+    answer.details.tags["gps"] = "yes";
+  }
   const auto orientation = fields.number(exif_orientation);
   return orientation >= 1 && orientation <= 8 ? static_cast<int>(orientation) : 1;
 }

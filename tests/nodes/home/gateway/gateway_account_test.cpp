@@ -155,7 +155,8 @@ TEST_F(GatewayAccount, SharesWithAnAccountThatWasFoundByName) {
   expect_problem(get("/api/v1/accounts/%ff"), 404, "account_unknown");
   const std::string folder(32, 'a');
   EXPECT_EQ(change("POST", "/shares", share_with(home(), R"(,"folder":")" + folder + "\"")), 4U);
-  EXPECT_EQ(change("POST", "/shares", share_with(home(), R"(,"expiresAt":"2999-01-02T03:04:05Z")")),
+  EXPECT_EQ(change("POST", "/shares",
+                   share_with(home(), R"(,"everything":true,"expiresAt":"2999-01-02T03:04:05Z")")),
             5U);
   EXPECT_EQ(change("POST", "/shares", share_with(home(), R"(,"folder":")" + folder + "\"")), 4U)
       << "the same share again";
@@ -175,8 +176,10 @@ TEST_F(GatewayAccount, SharesNothingForLongerThanWasMeant) {
        {R"(,"expires":"2999-01-02T03:04:05Z")", R"(,"expiresAt":"2999-01-02")",
         R"(,"expiresAt":"")", R"(,"expiresAt":"2999-02-30T00:00:00Z")",
         R"(,"expiresAt":"2001-01-01T00:00:00Z")", R"(,"folder":"")", R"(,"folder":"x")"}) {
-    expect_problem(send("POST", "/shares", share_with(home(), more)), 400, "value_invalid");
+    const auto body = share_with(home(), more + R"(,"everything":true)");
+    expect_problem(send("POST", "/shares", body), 400, "value_invalid");
   }
+  expect_problem(send("POST", "/shares", share_with(home(), "")), 400, "value_invalid");
   expect_problem(send("POST", "/shares", share_with("x", "")), 400, "value_invalid");
   EXPECT_EQ(account_.known.length(), 3U);
 }

@@ -94,7 +94,8 @@ class EveningTest(FamilySite):
         self.assertNotIn("otherFileIds", self.through_link(edit, edit["id"]))
 
     def through_link(self, root, wanted):
-        link = self.owner.call("POST", f"{self.owner.home}/links", {"item": root["id"]})
+        wish = {"item": root["id"], "originals": True}
+        link = self.owner.call("POST", f"{self.owner.home}/links", wish)
         return Phone().call("GET", f"shared/{link['url'].rsplit('/', 1)[1]}/items/{wanted}")
 
     def test_motion_photos_play_like_live_photos(self):

@@ -1,0 +1,50 @@
+#include "nodes/home/roles/part_options.hpp"
+
+#include "nodes/home/roles/home_folder.hpp"
+#include "nodes/home/roles/index_port.hpp"
+#include "nodes/home/setup/folder_picker.hpp"
+
+#include <algorithm>
+#include <unistd.h>
+#include <utility>
+
+namespace hearth::cli {
+
+HomeSettings settings_of(const HomeOptions& options, home::RevocationPort revocations) {
+  HomeSettings settings{
+      .name = options.name, .media_folders = {}, .revocations = std::move(revocations)};
+  settings.offline_grace = options.offline_grace;
+  settings.library.index = index_port(options.node.data / "cache");
+  for (const auto& folder : options.media) {
+    settings.media_folders.push_back(folder.string());
+  }
+  return settings;
+}
+
+home::ScannerOptions scanner_options(const HomeOptions& options) {
+  home::ScannerOptions scan;
+  scan.progress_bar = !options.node.is_embedded && ::isatty(STDERR_FILENO) != 0;
+  scan.follow_symlinks = options.follow_symlinks;
+  scan.sweep_period = options.sweep_period;
+  scan.scratch = options.node.data.string();
+  scan.leads_outside = [data = options.node.data, given = options.media_roots,
+                        are_fixed = !fixing_origin(options.media_roots_origin).empty()](
+                           const std::filesystem::path& folder) {
+    return std::ranges::count(added_folders(data), folder) != 0 &&
+           setup::leads_out_of_roots(folder, are_fixed ? given : media_roots(data));
+  };
+  return scan;
+}
+
+home::StreamServerOptions stream_options(const HomeOptions& options,
+                                         std::shared_ptr<media::SlowFilms> slow_films) {
+  home::StreamServerOptions streams;
+  streams.content.transcode.slow_films = std::move(slow_films);
+  streams.content.cache_folder = options.node.data / "cache";
+  streams.content.cache_bytes_max = options.cache_bytes;
+  streams.content.transcode.ffmpeg = options.ffmpeg;
+  streams.content.transcode.jobs_max = options.transcode_jobs;
+  return streams;
+}
+
+}  // namespace hearth::cli
