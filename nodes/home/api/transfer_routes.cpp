@@ -1,7 +1,9 @@
 #include "nodes/home/api/transfer_routes.hpp"
 
+#include "actors/access/persons.hpp"
 #include "messages/base/names.hpp"
 #include "messages/base/result.hpp"
+#include "messages/home/access_commands.hpp"
 #include "messages/home/views.hpp"
 #include "nodes/common/http/problem.hpp"
 #include "nodes/common/support/text/time_text.hpp"
@@ -99,6 +101,7 @@ class Transfer final : public std::enable_shared_from_this<Transfer> {
       return Error{ErrorCode::value_invalid, "preview is true or false, and person is a name"};
     }
     const bool is_preview = preview == "true";
+    person_ = person.value_or("");
     notes_ = std::move(file.notes);
     for (auto& change : file.changes) {
       // Languages are set, not imported, so they have no preview and no other person.
@@ -106,7 +109,7 @@ class Transfer final : public std::enable_shared_from_this<Transfer> {
         std::visit(Overloaded{[&](home::ImportCommand auto& each) { each.is_preview = is_preview; },
                               [](auto& /*other*/) {}},
                    change.command);
-        change.person = person.value_or("");
+        change.person = person_;
         matched_ += change.described().size();
         tells_matched_ = is_preview || change.is<home::ImportNfoMarks>();
         if (change.is<home::ImportMarks>()) {
@@ -291,7 +294,7 @@ class Transfer final : public std::enable_shared_from_this<Transfer> {
     const auto& answered = changes_[next - 1];  // It was moved from, but has kept its type.
     for (const auto& page : std::exchange(answers_, {})) {
       if (!page->ok()) {
-        exchange_->respond(http::problem_of(with_personal_limits(page->error())));
+        refuse_import(page->error());
         return;
       }
       matched_ += page->value().total;
@@ -300,6 +303,20 @@ class Transfer final : public std::enable_shared_from_this<Transfer> {
       }
     }
     import_change(next);
+  }
+
+  /// Only an error's code travels to a gateway, so this finds the words for an unknown person.
+  void refuse_import(const Error& error) {
+    if (error.code != ErrorCode::not_found || person_.empty()) {
+      exchange_->respond(http::problem_of(with_personal_limits(error)));
+      return;
+    }
+    const auto explain = [this, error](const home::AccessShown& persons) {
+      const auto known = home::person_named(person_, persons.grants);
+      exchange_->respond(http::problem_of(known ? error : known.error()));
+    };
+    library_.manage(home_, {home::ListGrants{home::GrantKind::person}},
+                    unless_failed<home::AccessShown>(explain));
   }
 
   void report(const Item& unmatched, const home::PersonalChange& answered) {
@@ -350,6 +367,7 @@ class Transfer final : public std::enable_shared_from_this<Transfer> {
   std::string text_;
   std::vector<Item> playlists_;
   std::set<ItemId> written_;
+  std::string person_;  ///< For whom the import is. Empty: for the caller.
   std::vector<home::PersonalChange> changes_;
   std::vector<std::optional<Result<home::ItemsPage>>> answers_;  ///< To the changes under way.
   TransferJson missing_ = TransferJson::array();
