@@ -32,6 +32,7 @@ using Sink = std::function<Result<void>(BytesView)>;
 struct Found {
   std::string url;
   std::uint64_t size = 0;
+  std::string later_parts = {};  ///< The ids of a film's other files, each after a space.
 };
 
 Result<Found> find_item(const ApiClient& api, const std::string& home, const std::string& item) {
@@ -45,6 +46,9 @@ Result<Found> find_item(const ApiClient& api, const std::string& home, const std
                ? Error{ErrorCode::not_allowed,
                        "this clip can only be played: its owner can share it with --originals"}
                : Error{ErrorCode::range_invalid, "this item is a folder: it has no bytes"};
+  }
+  for (const auto& part : list_at(shown.value(), "parts")) {
+    found.later_parts += text_at(part, "id") == item ? "" : " " + printable(text_at(part, "id"));
   }
   if (!shown.value().contains("size")) {  // A rendered photo has a size only once it is made.
     TransferRequest request;
@@ -71,6 +75,10 @@ class Download {
 
   Result<std::uint64_t> run() {
     auto found = find_item(api_, home_, options_.item);
+    if (found && !found.value().later_parts.empty()) {
+      write_stderr(
+          "This is one file of a film in parts. Get these too:" + found.value().later_parts + "\n");
+    }
     if (!found) {
       return found.error();
     }

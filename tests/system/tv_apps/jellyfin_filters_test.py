@@ -140,6 +140,10 @@ class FiltersTest(unittest.TestCase):
                 times = found[kind]["times"]
                 self.assertAlmostEqual(times[-1] - times[0], 40, delta=1, msg=url)
 
+    def test_the_command_that_gets_one_part_names_the_other(self):
+        first, second = (part["id"] for part in self.home.item("Saga")["parts"])
+        self.assertIn(second, self.home.pc.attempt("get", first, "-o", "part").stderr)
+
 
 if __name__ == "__main__":
     unittest.main(verbosity=2)
