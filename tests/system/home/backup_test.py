@@ -114,7 +114,7 @@ class RestoreTest(HomeTest):
 
         # The first PC has not heard of what was revoked elsewhere.
         careless.revoke(self.kept)
-        self.assertIn("ended: 3", pc.operate("backup", "restore", careless.back_up()))
+        self.assertIn("has no logins", pc.operate("backup", "restore", careless.back_up()))
         self.assert_has(pc.up().scanned(), self.early, kept=0)
 
     def test_a_joined_home_moves_and_waits_for_its_server(self):
