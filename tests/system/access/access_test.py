@@ -6,6 +6,7 @@ import json
 import os
 import pathlib
 import shutil
+import socket
 import ssl
 import subprocess
 import tempfile
@@ -38,6 +39,9 @@ class StreamTest(unittest.TestCase):
     def assert_cut(self, stream, end):
         """A player gets at most 10 MB more of `stream` after `end()`. It reads at 2 MB/s, and the
         last 2 MB very slowly, so that a busy home has the time to end the stream."""
+        # Left to itself, the kernel may let the player's own buffer grow to 32 MB.
+        with socket.socket(fileno=os.dup(stream.fileno())) as player:
+            player.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, 2 << 20)
         self.assertEqual((stream.status, len(stream.read(1 << 20))), (200, 1 << 20))
         end()
         received = 0
