@@ -103,7 +103,8 @@ Result<Backup> find_backup(const RestoreWish& wish, const FolderSurvey& folder) 
   folders.push_back(wish.source);
   auto listed = wish.source.empty() ? backups_of(wish.data) : list_backups(folders);
   if (wish.source.empty() && folder.is_sound()) {  // Its owner wants to go back in time.
-    std::ranges::stable_partition(listed, std::not_fn(&ListedBackup::follows_revocation));
+    std::stable_partition(listed.begin(), listed.end(),
+                          std::not_fn(&ListedBackup::follows_revocation));
   }
   const auto place = (wish.source.empty() ? backup_folder(wish.data) : wish.source).string();
   auto backup = first_good_backup(listed, home);
@@ -245,6 +246,7 @@ class Restoration {
       replaced_.insert(replaced_.end(), {"mark", "copied"});
     }
     if (plan_.is_move) {
+      revoked_.put_choices_into(files);
       adapt_to_new_folder(files);
       guard_renderers(files);
       tell_wide_choices(files);
@@ -321,8 +323,8 @@ class Restoration {
     };
     if (text_of("dlna").starts_with("on ")) {
       told_.emplace_back(
-          "DLNA shows the library to every device in the approved networks, as at the time of the "
-          "backup. Its switch in Settings, or --dlna off, ends that.");
+          "DLNA shows the library, or the folders that you chose, to every device in the approved "
+          "networks. Its switch in Settings, or --dlna off, ends that.");
     }
     if (!text_of("media_roots").empty()) {
       told_.emplace_back(

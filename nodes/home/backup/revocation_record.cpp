@@ -3,6 +3,7 @@
 #include "messages/base/user_folders.hpp"
 #include "nodes/common/support/files/data_folder.hpp"
 #include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/files/spare_room.hpp"
 #include "nodes/common/support/monitoring/logging.hpp"
 #include "nodes/common/support/text/time_text.hpp"
 #include "nodes/home/backup/folder_mark.hpp"
@@ -11,7 +12,7 @@
 #include "storage/input/bounded_json.hpp"
 
 #include <algorithm>
-#include <fcntl.h>
+#include <array>
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 #include <system_error>
@@ -66,19 +67,36 @@ CopyState copy_state(const fs::path& data, const fs::path& outside) {
   return vouches ? CopyState::complete : CopyState::paused;
 }
 
-/// Writes the file also on a full disk, because a spare file beside it holds the room.
 Result<void> write_revocations(const fs::path& folder, const std::string& text) {
-  constexpr std::size_t growth_bytes = std::size_t{32} << 10U;
-  const auto spare = folder / "revocations.spare.new";
-  auto written = write_file(folder / revocations_file, text, 0600);
-  if (!written && ::unlink(spare.c_str()) == 0) {
-    written = write_file(folder / revocations_file, text, 0600);
+  return write_with_spare_room(folder / revocations_file, text, "revocations.spare.new");
+}
+
+/// DLNA needs no login, so its choices alone decide who gets what. An empty entry stands for a
+/// missing file.
+constexpr std::array recorded_choices{"dlna", "dlna.overridden", "dlna_folders.json",
+                                      "dlna_networks.json"};
+
+std::string subject_of_choice(const char* name) {
+  return std::string("choice/") + name;
+}
+
+/// Gives `data`, whose own record is `own`, the later choices that `all` has.
+void repeat_choices(const fs::path& data, const home::Revocations& own,
+                    const home::Revocations& all) {
+  for (const auto* name : recorded_choices) {
+    const auto latest = all.find(subject_of_choice(name));
+    const auto known = own.find(subject_of_choice(name));
+    if (latest == all.end() ||
+        (known != own.end() && known->second.at_ms >= latest->second.at_ms)) {
+      continue;
+    }
+    if (const auto& bytes = latest->second.grant; bytes.empty()) {
+      ::unlink((data / name).c_str());
+    } else {
+      static_cast<void>(write_with_spare_room(data / name, std::string(bytes.begin(), bytes.end()),
+                                              choices_spare));
+    }
   }
-  const UniqueFd fd(::open(spare.c_str(), O_WRONLY | O_CREAT | O_CLOEXEC, 0600));
-  if (fd) {  // On a full disk it takes what there is.
-    static_cast<void>(write_all_bytes(fd.get(), Bytes(text.size() + growth_bytes)));
-  }
-  return written;
 }
 
 }  // namespace
@@ -87,6 +105,15 @@ void RevocationFile::merge(const std::optional<RevocationFile>& other) {
   for (const auto& [subject, revocation] : other ? other->entries : home::Revocations()) {
     if (auto& known = entries[subject]; known.at_ms < revocation.at_ms) {
       known = revocation;
+    }
+  }
+}
+
+void RevocationFile::put_choices_into(HomeFiles& files) const {
+  for (const auto* name : recorded_choices) {
+    const auto entry = entries.find(subject_of_choice(name));
+    if (entry != entries.end() && !entry->second.grant.empty()) {
+      files[name] = entry->second.grant;
     }
   }
 }
@@ -172,7 +199,12 @@ RevocationRecord::RevocationRecord(fs::path data, bool is_log_read_only)
       file_(read_revocations(data_).value_or(RevocationFile{})) {
   file_.is_paused = copy_state(data_, outside_) == CopyState::paused;
   const auto record = read_revocations(outside_);
+  const auto own = file_.entries;
   file_.merge(record);
+  repeat_choices(data_, own, file_.entries);
+  for (const auto* name : recorded_choices) {
+    choices_.insert(file_.entries.extract(subject_of_choice(name)));
+  }
   if (file_.is_paused && is_new_copy(data_)) {  // Devices wait for a directory, not for the owner.
     auto& at_ms = file_.entries[home::devices_subject].at_ms;
     at_ms = std::max<std::int64_t>(at_ms + 1, wall_now().time_since_epoch().count());
@@ -189,11 +221,41 @@ RevocationRecord::RevocationRecord(fs::path data, bool is_log_read_only)
 }
 
 RevocationRecord::~RevocationRecord() {
+  read_choices();
   static_cast<void>(save());
+}
+
+bool RevocationRecord::read_choices() {
+  constexpr std::size_t choice_bytes_max = std::size_t{16} << 10U;
+  bool has_changed = false;
+  for (const auto* name : recorded_choices) {
+    const auto read = read_file(data_ / name, choice_bytes_max);
+    const auto subject = subject_of_choice(name);
+    if (!read && (read.error().code != ErrorCode::not_found || !choices_.contains(subject))) {
+      continue;
+    }
+    auto bytes = read ? read.value() : Bytes();
+    if (auto& known = choices_[subject]; known.grant != bytes) {
+      known = {std::max<std::int64_t>(known.at_ms + 1, wall_now().time_since_epoch().count()),
+               std::move(bytes)};
+      has_changed = true;
+    }
+  }
+  return has_changed;
+}
+
+bool RevocationRecord::note_choices() {
+  const std::lock_guard lock(mutex_);
+  const bool has_changed = read_choices();
+  if (has_changed) {
+    static_cast<void>(save());  // The choice itself is durable already.
+  }
+  return has_changed;
 }
 
 home::RevocationPort RevocationRecord::port(std::function<void()> kept) {
   const auto keep = [this, kept = std::move(kept)](const home::Revocations& entries) {
+    const std::lock_guard lock(mutex_);
     const auto is_kept = [&entries](const auto& each) { return entries.contains(each.first); };
     if (!outside_.empty() && !std::ranges::all_of(file_.entries, is_kept)) {
       static_cast<void>(forget_mark(outside_));
@@ -209,16 +271,19 @@ home::RevocationPort RevocationRecord::port(std::function<void()> kept) {
 
 Result<void> RevocationRecord::save() {
   file_.is_paused = file_.is_paused && is_unconfirmed();
+  RevocationFile whole{choices_};
+  whole.merge(file_);
   bool is_outside = false;
   if (!outside_.empty()) {
     renew_mark(outside_);
-    is_outside = write_revocations(outside_, RevocationFile{file_.entries}.text()).ok();
+    is_outside = write_revocations(outside_, whole.text()).ok();
     if (!is_outside) {
       static_cast<void>(forget_mark(outside_));
     }
   }
-  file_.record = is_outside ? folder_since(outside_).time_since_epoch().count() : 0;
-  const auto written = write_revocations(data_, file_.text());
+  whole.record = is_outside ? folder_since(outside_).time_since_epoch().count() : 0;
+  whole.is_paused = file_.is_paused;
+  const auto written = write_revocations(data_, whole.text());
   // Until the pause is stored, only the old mark tells the next start of it.
   if (written || !file_.is_paused) {
     renew_mark(data_);

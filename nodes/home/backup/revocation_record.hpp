@@ -11,6 +11,7 @@
 #include <cstdint>
 #include <filesystem>
 #include <functional>
+#include <mutex>
 #include <optional>
 #include <string>
 
@@ -26,6 +27,8 @@ struct RevocationFile {
 
   /// Takes those of `other` that are later or new.
   void merge(const std::optional<RevocationFile>& other);
+  /// Replaces the choices about DLNA among a backup's `files` with the recorded ones.
+  void put_choices_into(HomeFiles& files) const;
   [[nodiscard]] std::string text() const;
 };
 
@@ -53,6 +56,8 @@ class RevocationRecord final : public cli::HealthSource {
 
   /// For one machine, which must end before this. It calls `kept` after each revocation.
   [[nodiscard]] home::RevocationPort port(std::function<void()> kept);
+  /// Records the owner's present choices about DLNA. Returns whether they are new. Any thread.
+  [[nodiscard]] bool note_choices();
 
   [[nodiscard]] HealthChecks checks() const override;
   void publish(Metrics& /*metrics*/) const override {}
@@ -61,6 +66,8 @@ class RevocationRecord final : public cli::HealthSource {
  private:
   /// Succeeds if the file in the data folder, or the one outside it, is written.
   Result<void> save();
+  /// Brings `choices_` up to date, and returns whether they have changed.
+  bool read_choices();
   /// Whether the copy is still unconfirmed. Any thread.
   bool is_unconfirmed();
 
@@ -69,7 +76,9 @@ class RevocationRecord final : public cli::HealthSource {
   const bool is_log_read_only_;
   const std::string warning_;
   std::atomic<bool> is_unconfirmed_;
-  RevocationFile file_;
+  std::mutex mutex_;
+  RevocationFile file_;  ///< Without the entries of `choices_`, which the machine never sees.
+  home::Revocations choices_;
 };
 
 }  // namespace hearth::backup

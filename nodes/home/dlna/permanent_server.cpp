@@ -21,7 +21,8 @@ Result<void> PermanentServer::start(SettingSource source) {
   setting_ = std::move(source);
   const auto given = std::exchange(options_.interface, "auto");
   const bool is_recalled = setting_.fixed_by.empty() && recall();
-  if (is_recalled && !setting_.is_flag) {
+  // An older data folder learns of an overridden flag only after its flags were read.
+  if (is_recalled && (!setting_.is_flag || is_flag_overridden(setting_.file, {given}))) {
     parts_.networks.choose(is_on_ ? interface() : "", ApprovedNetworks::Occasion::start);
     open_when_possible();
     if (is_on_ && !server_) {

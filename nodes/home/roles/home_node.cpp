@@ -181,7 +181,7 @@ class HomeNode::Impl {
                                  observer_.has_room}));
     const auto record =
         std::make_shared<backup::RevocationRecord>(data, options_.node.is_log_read_only);
-    revocations_ = record->port([this] { backups_->on_revocation(); });
+    record_ = record.get();
     watch(record);
     const auto backups = std::make_shared<backup::DailyBackup>(data, options_.backup_folder,
                                                                address_.id, stop_, process_->log());
@@ -233,7 +233,8 @@ class HomeNode::Impl {
       publish_url();
     });
     auto actors = https_->actors();
-    actors.push_back(watched_home_actor(process_->membership(), settings_of(options_, revocations_),
+    auto settings = settings_of(options_, record_->port([this] { backups_->on_revocation(); }));
+    actors.push_back(watched_home_actor(process_->membership(), std::move(settings),
                                         process_->clock(), {command, input_.spawned()},
                                         reachability, [this] { scanner_->note_use(); }));
     return process_->start(std::move(actors));
@@ -279,6 +280,10 @@ class HomeNode::Impl {
       return added;
     };
     api.remote_play = &for_logins_;
+    return serve_api(std::move(api));
+  }
+
+  Result<void> serve_api(gateway::ApiOptions api) {
     auto listening = gateway::ApiServer::listen(loop_, *source_, api);
     if (!listening && options_.http_may_move) {
       logs::info("home.http_moved", "the usual port of the page is taken, so a free one is used");
@@ -314,6 +319,11 @@ class HomeNode::Impl {
   void add_owner_routes(http::Router& local) {
     folder_health_.add(phones_->known_address());
     lan_->dlna_server().approve_along(phones_->networks());
+    lan_->dlna_server().on_chosen = [this] {
+      if (record_->note_choices()) {
+        backups_->on_revocation();
+      }
+    };
     const auto add = add_routes_({address_.id, loop_, *source_, *backups_, lan_->dlna_server(),
                                   folder_health_, observer_.ask_outside},
                                  local);
@@ -419,9 +429,9 @@ class HomeNode::Impl {
   // Each of these may use those above it until it is destroyed.
   std::unique_ptr<NodeProcess> process_;
   std::shared_ptr<ConversionHealth> conversions_ = std::make_shared<ConversionHealth>();
-  HealthMonitor folder_health_;             ///< The checks that the owner's app shows.
-  backup::DailyBackup* backups_ = nullptr;  ///< Owned by `process_`.
-  home::RevocationPort revocations_;
+  HealthMonitor folder_health_;                 ///< The checks that the owner's app shows.
+  backup::DailyBackup* backups_ = nullptr;      ///< Owned by `process_`.
+  backup::RevocationRecord* record_ = nullptr;  ///< Likewise.
   ActorInput<home::HomeExternal> input_;
   std::optional<home::StreamServer> streams_;
   std::optional<DirectPort> direct_;

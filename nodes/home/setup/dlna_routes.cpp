@@ -52,7 +52,9 @@ void change_dlna(dlna::PermanentServer& server, const http::ExchangePtr& exchang
     return;
   }
   const auto turn = [&server, exchange, is_on](const Result<void>& chosen) {
-    if (const auto done = chosen ? server.turn(is_on) : chosen; done) {
+    const auto done = chosen ? server.turn(is_on) : chosen;
+    server.on_chosen();
+    if (done) {
       show_dlna(server, exchange);
     } else {
       exchange->respond(http::problem_of(done.error()));
@@ -69,7 +71,8 @@ void change_dlna(dlna::PermanentServer& server, const http::ExchangePtr& exchang
   server.household().choose(wanted, turn);
 }
 
-http::Response empty_or_problem(const Result<void>& done) {
+http::Response networks_answer(const dlna::PermanentServer& server, const Result<void>& done) {
+  server.on_chosen();
   return done ? http::Response{204, {}, {}} : http::problem_of(done.error());
 }
 
@@ -84,11 +87,11 @@ void add_dlna_routes(http::Router& router, dlna::PermanentServer& server) {
       [&server](const auto& exchange, const auto& /*values*/) { change_dlna(server, exchange); });
   router.add({"POST", "/api/v1/manage/networks"},
              [&server](const auto& exchange, const auto& /*values*/) {
-               exchange->respond(empty_or_problem(server.approve_networks()));
+               exchange->respond(networks_answer(server, server.approve_networks()));
              });
   router.add({"DELETE", "/api/v1/manage/networks"},
              [&server](const auto& exchange, const auto& /*values*/) {
-               exchange->respond(empty_or_problem(server.forget_networks()));
+               exchange->respond(networks_answer(server, server.forget_networks()));
              });
 }
 

@@ -75,6 +75,12 @@ class FullDiskTest(FamilyTest):
         self.assert_taken_away(pc)
         self.assert_taken_away(pc.up())
 
+    def test_narrowing_dlna_has_room(self):
+        pc = self.begin("--dlna", "lo")
+        self.fill()
+        self.narrow_dlna()
+        self.assert_dlna_is_narrow(pc.up("--dlna", "lo"))
+
     def test_taking_away_has_room_while_the_log_cannot_be_written(self):
         pc = self.pc
         pc.environment["XDG_STATE_HOME"] = str(self.disk / "state")

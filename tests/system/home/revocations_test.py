@@ -57,6 +57,15 @@ class FamilyTest(HomeTest):
             {"kept": 3, "revoked": 0, "Ben's songs": 1, "Ben's lists": [], "history": [],
              "plays": 1})
 
+    def narrow_dlna(self):
+        self.pc.operate("dlna", "on", "--folder", "Kids")
+        self.pc.operate("dlna", "off")
+
+    def assert_dlna_is_narrow(self, pc):
+        dlna = pc.page.get("manage/dlna")
+        self.assertEqual((dlna["enabled"], dlna["everything"], len(dlna["folders"])),
+                         (False, False, 1))
+
     def copy(self, folder):
         self.pc.stop()
         return shutil.copytree(folder, self.work / f"copy {len(list(self.work.iterdir()))}")
@@ -84,6 +93,15 @@ class CopyTest(FamilyTest):
                 self.put_back(copy, pc.data, way)
                 self.assert_taken_away(pc.up().scanned())
                 self.assertEqual(pc.finding("original"), "")
+
+    def test_a_folder_that_is_put_back_shows_no_more_over_dlna(self):
+        pc = self.begin("--dlna", "lo")
+        pc.operate("dlna", "on", "--everything")
+        copy = self.copy(pc.data)
+        pc.up("--dlna", "lo").scanned()
+        self.narrow_dlna()
+        self.put_back(copy, pc.data)
+        self.assert_dlna_is_narrow(pc.up("--dlna", "lo"))
 
     def test_what_was_given_or_stored_since_is_not_taken_away_again(self):
         pc = self.begin()
@@ -187,6 +205,17 @@ class RestoreTest(FamilyTest):
         said = new.operate("backup", "restore", older, "--keep-access")
         self.assert_taken_away(new.up().scanned())
         self.assertIn("Ben sees only some", said)
+
+    def test_an_older_backup_shows_no_more_over_dlna_on_another_pc(self):
+        disk = self.work / "disk"
+        pc, new = self.begin("--backup-folder", disk, "--dlna", "lo"), self.home("new")
+        pc.operate("dlna", "on", "--everything")
+        older = next(disk.iterdir()) / "older.hearth-backup"
+        pc.operate("backup", "create", older)
+        self.narrow_dlna()
+        pc.stop()
+        new.operate("backup", "restore", older)
+        self.assert_dlna_is_narrow(new.up())
 
     def test_a_backup_follows_and_displaces_no_daily_one(self):
         clocks = Clocks(self.work)

@@ -2,6 +2,7 @@
 
 #include "nodes/common/support/config/repeated_flag.hpp"
 #include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/files/spare_room.hpp"
 #include "nodes/common/support/files/text_file.hpp"
 #include "nodes/common/support/text/tolerant_json.hpp"
 #include "storage/input/bounded_json.hpp"
@@ -148,7 +149,7 @@ Result<void> save_choice(const fs::path& file, std::string_view text) {
   const auto old = read_choice(file);
   if (old || choice == nullptr) {
     const auto made = make_folder(file.parent_path());
-    return made ? write_file(file, text, 0600) : made;
+    return made ? write_with_spare_room(file, text, choices_spare) : made;
   }
   if (choice->form == HomeChoice::json && old.error().code != ErrorCode::message_malformed) {
     return old.error();

@@ -1,6 +1,7 @@
 #include "nodes/common/support/config/repeated_flag.hpp"
 
 #include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/files/spare_room.hpp"
 
 #include <cstddef>
 #include <system_error>
@@ -60,7 +61,9 @@ void note_flag(const std::filesystem::path& file, const std::vector<std::string>
 void override_flag(const std::filesystem::path& file) {
   // It is written anew, because a rename alone might not survive a power cut.
   const auto record = read_file(given_flag_file(file), flag_record_bytes_max);
-  if (record && write_file(overridden_flag_file(file), BytesView(record.value()), 0600)) {
+  if (record && write_with_spare_room(overridden_flag_file(file),
+                                      std::string(record.value().begin(), record.value().end()),
+                                      choices_spare)) {
     std::error_code ignored;
     std::filesystem::remove(given_flag_file(file), ignored);
   }
