@@ -25,14 +25,8 @@ LinkMachine::LinkMachine(LinkOptions options)
       defer_hello_(std::move(options.defer_hello)),
       limits_(options.limits),
       plan_(options.seed, !is_listed(self_.role)) {
-  self_.features = feature_time | feature_views | feature_edge | feature_access | feature_fleet |
-                   feature_service | feature_parking | feature_direct | feature_spares |
-                   feature_small | feature_persons | feature_lan | feature_films | feature_idle |
-                   feature_erase | feature_playlists | feature_agreement |
-                   (signed_list().empty() ? 0 : feature_node_lists);
-  self_.features |= feature_names | feature_wind_down | feature_heirs | feature_troubles |
-                    feature_roster | feature_history | feature_forgetting |
-                    std::uint64_t{self_.release} << release_shift;
+  self_.features = feature_floor | (signed_list().empty() ? 0 : feature_node_lists) |
+                   std::uint64_t{self_.release} << release_shift;
   self_.binding = seal::bind_keys(self_.identity, self_.role);
 }
 

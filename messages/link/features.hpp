@@ -36,6 +36,20 @@ inline constexpr std::uint64_t feature_troubles = 67'108'864;
 inline constexpr std::uint64_t feature_history = 536'870'912;       ///< `home::UndoChange`.
 inline constexpr std::uint64_t feature_roster = 1'073'741'824;      ///< `fleet::ReportServer`.
 inline constexpr std::uint64_t feature_forgetting = 2'147'483'648;  ///< `home::ForgetHistory`.
+
+/// What every node of 0.8 and 0.9 announces, in every role. Those of 0.7 and earlier lack some.
+inline constexpr std::uint64_t feature_floor =
+    feature_time | feature_views | feature_edge | feature_access | feature_fleet | feature_service |
+    feature_parking | feature_direct | feature_spares | feature_small | feature_persons |
+    feature_lan | feature_films | feature_idle | feature_erase | feature_playlists | feature_names |
+    feature_agreement | feature_wind_down | feature_heirs | feature_troubles | feature_history |
+    feature_roster | feature_forgetting;
+
+/// Whether a peer that announces `features` is too old to be served, or to be asked.
+[[nodiscard]] constexpr bool is_outdated(std::uint64_t features) {
+  return (features & feature_floor) != feature_floor;
+}
+
 /// In the three bits from here, a server says how large it is. A size of n above 0 stands for at
 /// least `LinkLimits::sessions_many` times 2^(n-1) sessions.
 inline constexpr unsigned size_shift = 32;
