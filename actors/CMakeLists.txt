@@ -63,18 +63,18 @@ hearth_layer(machines FOLDER actors
     library/indexes/time_zones.cpp library/indexes/untagged_tracks.cpp
     library/lists/card_files.cpp library/lists/catalogue_index.cpp library/lists/container_files.cpp
     library/lists/film_context.cpp library/lists/film_filter.cpp library/lists/film_lists.cpp
-    library/lists/linked_playlists.cpp library/lists/selected_lists.cpp
+    library/links/linked_playlists.cpp library/lists/selected_lists.cpp
     library/lists/music_filter.cpp
     library/lists/film_marks.cpp library/lists/followed_files.cpp library/lists/heirs.cpp
-    library/lists/given_files.cpp
+    library/links/given_files.cpp
     library/lists/index_file.cpp library/lists/item_context.cpp library/lists/library_items.cpp
-    library/lists/library_lists.cpp library/lists/link_contents.cpp library/lists/link_proofs.cpp
-    library/lists/linked_item.cpp library/lists/link_offers.cpp
+    library/lists/library_lists.cpp library/links/link_contents.cpp library/links/link_proofs.cpp
+    library/links/linked_item.cpp library/links/link_offers.cpp
     library/lists/history_lists.cpp
     library/lists/list_search.cpp library/lists/marked_lists.cpp library/lists/music_context.cpp
     library/lists/music_lists.cpp library/lists/playlist_lists.cpp library/lists/playlist_names.cpp
-    library/lists/series_progress.cpp library/lists/smart_lists.cpp library/lists/smart_pass.cpp
-    library/lists/smart_song.cpp library/lists/song_choices.cpp library/lists/whole_film.cpp
+    library/lists/series_progress.cpp library/lists/smart_lists.cpp library/smart/smart_pass.cpp
+    library/smart/smart_song.cpp library/lists/song_choices.cpp library/lists/whole_film.cpp
     library/marks/change_stamps.cpp library/marks/entry_origins.cpp library/marks/known_items.cpp
     library/marks/personal_budget.cpp library/marks/personal_data.cpp library/marks/personal_log.cpp
     library/marks/personal_history.cpp library/marks/personal_checks.cpp
@@ -147,7 +147,7 @@ hearth_layer(machines FOLDER actors
     home/lan_admission.hpp home/neighbourhood.hpp home/object_requests.hpp home/reachability.hpp
     home/served_caller.hpp home/stream_sender_machine.hpp home/super_peer_choice.hpp
     home/trust_machine.hpp home/unconfirmed_accounts.hpp home/waiting_questions.hpp
-    home/playlist_links.hpp home/stream_places.hpp library/lists/cleared_plays.hpp
+    home/playlist_links.hpp home/stream_places.hpp library/marks/cleared_plays.hpp
     home/revocation_ledger.hpp home/revocation_port.hpp
     library/library_machine.hpp library/library_ports.hpp
     library/catalogue/better_copies.hpp library/catalogue/catalogue_log.hpp
@@ -174,6 +174,7 @@ hearth_layer(machines FOLDER actors
     library/entries/tag_values.hpp library/entries/text_pool.hpp library/entries/work_budget.hpp
     library/indexes/album_links.hpp library/indexes/entry_texts.hpp
     library/indexes/album_lists.hpp library/indexes/film_groups.hpp library/indexes/folder_facts.hpp
+    library/indexes/indexed_view.hpp
     library/indexes/index_image.hpp library/indexes/library_groups.hpp
     library/indexes/library_view.hpp library/indexes/namesakes.hpp
     library/indexes/playlist_files.hpp library/indexes/scope_index.hpp
@@ -181,19 +182,19 @@ hearth_layer(machines FOLDER actors
     library/indexes/time_zones.hpp library/indexes/untagged_tracks.hpp
     library/lists/card_files.hpp library/lists/catalogue_index.hpp library/lists/container_files.hpp
     library/lists/film_context.hpp library/lists/film_filter.hpp library/lists/film_lists.hpp
-    library/lists/linked_playlists.hpp library/lists/selected_lists.hpp library/names/named_ids.hpp
+    library/links/linked_playlists.hpp library/lists/selected_lists.hpp library/names/named_ids.hpp
     library/lists/music_filter.hpp
     library/lists/film_marks.hpp library/lists/followed_files.hpp library/lists/heirs.hpp
-    library/lists/given_files.hpp
+    library/links/given_files.hpp
     library/lists/index_file.hpp library/lists/item_context.hpp library/lists/library_items.hpp
-    library/lists/link_offers.hpp
-    library/lists/library_lists.hpp library/lists/link_contents.hpp library/lists/link_proofs.hpp
-    library/lists/linked_item.hpp
+    library/links/link_offers.hpp
+    library/lists/library_lists.hpp library/links/link_contents.hpp library/links/link_proofs.hpp
+    library/links/linked_item.hpp
     library/lists/history_lists.hpp library/lists/index_port.hpp
     library/lists/list_search.hpp library/lists/marked_lists.hpp library/lists/music_context.hpp
     library/lists/music_lists.hpp library/lists/playlist_lists.hpp library/lists/playlist_names.hpp
-    library/lists/series_progress.hpp library/lists/smart_lists.hpp library/lists/smart_pass.hpp
-    library/lists/smart_song.hpp library/lists/song_choices.hpp library/lists/whole_film.hpp
+    library/lists/series_progress.hpp library/lists/smart_lists.hpp library/smart/smart_pass.hpp
+    library/smart/smart_song.hpp library/lists/song_choices.hpp library/lists/whole_film.hpp
     library/marks/change_stamps.hpp library/marks/entry_origins.hpp library/marks/known_items.hpp
     library/marks/personal_budget.hpp library/marks/personal_data.hpp library/marks/personal_log.hpp
     library/marks/personal_history.hpp library/marks/personal_checks.hpp

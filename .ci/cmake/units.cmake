@@ -15,12 +15,12 @@ hearth_unit(catalogue actors/library/catalogue/ actors/library/entries/ actors/l
 # Among the machines and the protocols, only these four units see the commands of personal data.
 hearth_unit(home actors/home/ actors/library/library_)
 hearth_unit(changes actors/library/changes/ actors/library/marks/personal_
-  "actors/library/lists/(film_marks|linked_item)")
+  "actors/library/(lists/film_marks|links/linked_item)")
 hearth_unit(jellyfin nodes/home/jellyfin/ nodes/home/api/personal_ nodes/home/api/transfer_)
 hearth_unit(subsonic nodes/home/subsonic/ "nodes/home/gateway/(session_source|stream_fetcher)"
   "nodes/home/dlna/(content_directory|page_cache|tag_update|timed_source)")
 hearth_unit(indexes actors/library/indexes/ actors/library/marks/ actors/library/works/)
-hearth_unit(lists actors/library/lists/)
+hearth_unit(lists actors/library/smart/ actors/library/lists/ actors/library/links/)
 hearth_unit(gateway nodes/home/gateway/ nodes/home/https/ nodes/home/api/page/)
 hearth_unit(api nodes/home/api/ nodes/home/auth/)
 hearth_unit(dlna nodes/home/dlna/ nodes/home/lan/)
@@ -38,7 +38,7 @@ hearth_unity(support LAYERS node_support)
 hearth_unity(clients LAYERS node_client node_store)
 hearth_unity(http LAYERS node_http node_admin)
 hearth_unity(sockets LAYERS node_socket node_relay node_reach node_home)
-hearth_unity(process CAF LAYERS node_link node_process node_dialler node_edge node_events)
+hearth_unity(process CAF LAYERS node_link node_health node_process node_dialler node_edge node_events)
 
 hearth_unity(scan LAYERS node_scan)
 hearth_unity(prober LAYERS node_prober)

@@ -7,7 +7,7 @@
 #include "actors/home/playlist_links.hpp"
 #include "actors/home/served_caller.hpp"
 #include "actors/library/library_machine.hpp"
-#include "actors/library/lists/linked_item.hpp"
+#include "actors/library/links/linked_item.hpp"
 #include "actors/runtime/answer_header.hpp"
 #include "messages/base/probe.hpp"
 #include "messages/base/result.hpp"

@@ -1,6 +1,6 @@
 #include "actors/library/library_machine.hpp"
 
-#include "actors/library/lists/link_proofs.hpp"
+#include "actors/library/links/link_proofs.hpp"
 #include "actors/library/names/stable_hash.hpp"
 
 #include <algorithm>

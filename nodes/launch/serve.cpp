@@ -7,7 +7,7 @@
 #include "nodes/cluster/roles/roster.hpp"
 #include "nodes/cluster/roles/service_files.hpp"
 #include "nodes/cluster/roles/store_settings.hpp"
-#include "nodes/common/process/disk_health.hpp"
+#include "nodes/common/health/disk_health.hpp"
 #include "nodes/common/process/node_options.hpp"
 #include "nodes/common/process/system_clock.hpp"
 #include "nodes/common/support/files/files.hpp"

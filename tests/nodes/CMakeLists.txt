@@ -100,7 +100,7 @@ hearth_test(nodes_visit IN nodes_home
   LINKS hearth::node_renderer hearth::node_visit)
 
 hearth_test(nodes_health IN nodes_common
-  SOURCES nodes/common/process/health_test.cpp nodes/common/process/server_room_test.cpp
+  SOURCES nodes/common/health/health_test.cpp nodes/common/health/server_room_test.cpp
   LINKS hearth::cluster_roles)
 
 # Drills on a cluster that runs, without one.

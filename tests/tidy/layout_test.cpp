@@ -24,8 +24,8 @@ const std::map<std::string, int> row_of{
     {"common", 0}, {"home", 1}, {"cluster", 1}, {"drills", 2}, {"launch", 3}, {"cli", 4},
 
     {"common/http", 0}, {"common/support", 1}, {"common/link", 2}, {"common/sandbox", 2},
-    {"common/store", 2}, {"common/process", 3}, {"common/client", 3}, {"common/account", 4},
-    {"common/settings", 5}, {"common/import", 3}, {"common/acme", 3},
+    {"common/store", 2}, {"common/health", 3}, {"common/client", 3}, {"common/import", 3},
+    {"common/acme", 3}, {"common/process", 4}, {"common/account", 5}, {"common/settings", 6},
 
     {"home/media", 0}, {"home/scan", 0}, {"home/reach", 0}, {"home/subsonic", 1}, {"home/dlna", 1},
     {"home/transcode", 1}, {"home/api", 2}, {"home/visit", 3}, {"home/renderer", 3},
@@ -83,8 +83,9 @@ TEST(Layout, FoldersOfNodesAreIncludedOnlyFromHigherRows) {
 
 TEST(Layout, AStageOfTheLibraryIncludesOnlyEarlierOnes) {
   // The table in actors/library/README.md, and then the files beside those folders.
-  const std::vector<std::string> stages{
-      "names/", "entries/", "works/", "catalogue/", "marks/", "indexes/", "lists/", "changes/", ""};
+  const std::vector<std::string> stages{"names/", "entries/", "works/", "catalogue/",
+                                        "marks/", "indexes/", "smart/", "lists/",
+                                        "links/", "changes/", ""};
   const std::string library = "actors/library/";
   const auto stage_of = [&](const std::string& text) {
     const auto rest = text.substr(text.find(library) + library.size());

@@ -2,11 +2,11 @@
 
 #include "actors/library/changes/history_records.hpp"
 #include "actors/library/changes/inheritance.hpp"
-#include "actors/library/lists/cleared_plays.hpp"
 #include "actors/library/lists/container_files.hpp"
 #include "actors/library/lists/film_marks.hpp"
 #include "actors/library/lists/history_lists.hpp"
 #include "actors/library/lists/series_progress.hpp"
+#include "actors/library/marks/cleared_plays.hpp"
 #include "actors/library/marks/personal_checks.hpp"
 #include "actors/library/names/film_names.hpp"
 #include "messages/home/personal_changed.hpp"

@@ -5,11 +5,11 @@
 #include "actors/library/changes/import_index.hpp"
 #include "actors/library/changes/inheritance.hpp"
 #include "actors/library/indexes/index_image.hpp"
-#include "actors/library/lists/cleared_plays.hpp"
 #include "actors/library/lists/container_files.hpp"
 #include "actors/library/lists/followed_files.hpp"
 #include "actors/library/lists/playlist_lists.hpp"
 #include "actors/library/lists/smart_lists.hpp"
+#include "actors/library/marks/cleared_plays.hpp"
 #include "messages/home/personal_changed.hpp"
 #include "messages/home/views.hpp"
 

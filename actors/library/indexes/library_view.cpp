@@ -164,4 +164,15 @@ bool has_picture(const CatalogueStore& store, const LibraryScope& scope, const S
   return entry.is_media() && (entry.kind != ItemKind::audio || has_cover(store, scope, entry));
 }
 
+std::string path_in_scope(const LibraryView& view, Slot file) {
+  auto path = view.store().path(file);
+  const auto& folder = view.store().text(view.store().at(file).folder);
+  for (const auto& place : view.scope().places()) {
+    if (place.folder == folder && path.starts_with(place.path + '/')) {
+      return path.substr(place.path.rfind('/') + 1);
+    }
+  }
+  return path;
+}
+
 }  // namespace hearth::home

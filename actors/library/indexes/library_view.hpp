@@ -125,4 +125,8 @@ class LibraryView {
 [[nodiscard]] bool has_picture(const CatalogueStore& store, const LibraryScope& scope,
                                const StoredEntry& entry);
 
+/// Returns a file's path starting at its media folder or shared folder. Smart rules and imports
+/// compare this path, so that a user cannot probe for the names of folders that they may not see.
+[[nodiscard]] std::string path_in_scope(const LibraryView& view, Slot file);
+
 }  // namespace hearth::home

@@ -67,13 +67,13 @@ Successions seen_versions(const LibraryItems& items, const std::vector<ItemId>& 
 
 std::optional<Ref> LibraryItems::find(const ItemId& id) const {
   if (const auto slot = store().find(id);
-      slot != no_slot && index_.has({Ref::Table::entries, slot})) {
+      slot != no_slot && index().has({Ref::Table::entries, slot})) {
     return Ref(Ref::Table::entries, slot);
   }
   if (const auto named = view_with_id(id)) {
     return Ref(Ref::Table::views, static_cast<Slot>(named->view));
   }
-  if (view_.personal().playlists().contains(id)) {
+  if (view().personal().playlists().contains(id)) {
     return find_playlist(*this, id);
   }
   auto group = groups().find(id);
@@ -86,12 +86,12 @@ Result<Ref> LibraryItems::look_up(const ItemId& id) const {
   if (ref) {
     return *ref;
   }
-  const auto entry = view_.look_up(id);
+  const auto entry = view().look_up(id);
   return entry ? Error{ErrorCode::item_unknown, "no item " + to_text(id)} : entry.error();
 }
 
 std::optional<Ref> LibraryItems::find_missing(const ItemId& id) const {
-  const auto* known = view_.known();
+  const auto* known = view().known();
   const auto slot = known != nullptr && store().find(id) == no_slot ? known->find(id) : no_slot;
   if (slot == no_slot) {
     return std::nullopt;
@@ -100,8 +100,8 @@ std::optional<Ref> LibraryItems::find_missing(const ItemId& id) const {
   // the account that imported it knows its id.
   const auto& entry = known->at(slot);
   const bool is_seen = entry.is_folder()
-                           ? view_.scope().is_all() && !find(id)
-                           : entry.folder == TextId::empty || known->is_in(view_.scope(), slot);
+                           ? view().scope().is_all() && !find(id)
+                           : entry.folder == TextId::empty || known->is_in(view().scope(), slot);
   return is_seen ? std::optional(Ref(Ref::Table::missing, slot)) : std::nullopt;
 }
 
@@ -109,7 +109,8 @@ Refs LibraryItems::files_among(const std::vector<ItemId>& ids, bool with_missing
   Refs files;
   for (const auto& [each, place] : with_heirs(ids, seen_versions(*this, ids, with_missing))) {
     const auto slot = store().find(each);
-    if (slot != no_slot && index_.has({Ref::Table::entries, slot}) && store().at(slot).is_media()) {
+    if (slot != no_slot && index().has({Ref::Table::entries, slot}) &&
+        store().at(slot).is_media()) {
       files.emplace_back(Ref::Table::entries, slot);
     } else if (const auto missing = with_missing ? find_missing(each) : std::nullopt) {
       files.push_back(*missing);
@@ -121,12 +122,12 @@ Refs LibraryItems::files_among(const std::vector<ItemId>& ids, bool with_missing
 const Playlist& LibraryItems::playlist(Ref ref) const {
   const auto* other = foreign(ref);
   return other != nullptr ? *other->playlist
-                          : std::next(view_.personal().playlists().begin(), ref.slot())->second;
+                          : std::next(view().personal().playlists().begin(), ref.slot())->second;
 }
 
 const ForeignPlaylist* LibraryItems::foreign(Ref ref) const {
-  const auto own = view_.personal().playlists().size();
-  return ref.slot() < own ? nullptr : &view_.foreign_playlists().at(ref.slot() - own);
+  const auto own = view().personal().playlists().size();
+  return ref.slot() < own ? nullptr : &view().foreign_playlists().at(ref.slot() - own);
 }
 
 ItemId LibraryItems::id(Ref ref) const {
@@ -134,7 +135,7 @@ ItemId LibraryItems::id(Ref ref) const {
     case Ref::Table::entries: return store().at(ref.slot()).id;
     case Ref::Table::groups: return groups().at(ref.slot()).id;
     case Ref::Table::playlists: return playlist(ref).id;
-    case Ref::Table::missing: return view_.known()->at(ref.slot()).id;
+    case Ref::Table::missing: return view().known()->at(ref.slot()).id;
     case Ref::Table::views: break;
   }
   return view_id(static_cast<View>(ref.slot()));
@@ -142,16 +143,16 @@ ItemId LibraryItems::id(Ref ref) const {
 
 Item LibraryItems::item(Ref ref) const {
   if (ref.is_missing()) {
-    auto missing = view_.known()->item(ref.slot());
+    auto missing = view().known()->item(ref.slot());
     missing.parent = {};
     missing.track = missing.kind == ItemKind::container ? 0 : missing.track;
     missing.context.is_unavailable = missing.context.is_missing = true;
     return missing;
   }
-  auto shown = ref.is_entry() ? view_.shown(ref.slot()) : Item();
+  auto shown = ref.is_entry() ? view().shown(ref.slot()) : Item();
   if (ref.is_group()) {
     shown = group_item(store(), groups().at(ref.slot()));
-    shown.details.tags = index_.group_tags(store(), ref.slot());
+    shown.details.tags = index().group_tags(store(), ref.slot());
   } else if (ref.table() == Ref::Table::playlists) {
     shown.collection = Collection::playlist;
     shown.title = playlist(ref).name;
@@ -171,7 +172,7 @@ PersonalMarks LibraryItems::marks(Ref ref) const {
   if (const auto shared = shared_marks(*this, ref)) {
     return *shared;
   }
-  return view_.personal().marks_of(id(ref));
+  return view().personal().marks_of(id(ref));
 }
 
 }  // namespace hearth::home

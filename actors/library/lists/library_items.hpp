@@ -1,7 +1,6 @@
 #pragma once
 
-#include "actors/library/indexes/library_view.hpp"
-#include "actors/library/indexes/scope_index.hpp"
+#include "actors/library/indexes/indexed_view.hpp"
 #include "actors/library/indexes/sorted_list.hpp"
 #include "messages/home/list_options.hpp"
 
@@ -14,15 +13,9 @@ namespace hearth::home {
 
 /// LibraryItems is one caller's access to the library during one request. It translates between
 /// stable item ids, `Ref`s (compact handles, valid until the library changes) and full items.
-class LibraryItems {
+class LibraryItems : public IndexedView {
  public:
-  /// `index` must be the index of `view.scope()`. Both arguments must outlive this object.
-  LibraryItems(const LibraryView& view, ScopeIndex& index) : view_(view), index_(index) {}
-
-  [[nodiscard]] const LibraryView& view() const { return view_; }
-  [[nodiscard]] const CatalogueStore& store() const { return view_.store(); }
-  [[nodiscard]] ScopeIndex& index() const { return index_; }
-  [[nodiscard]] const LibraryGroups& groups() const { return index_.groups(store()); }
+  using IndexedView::IndexedView;
 
   /// Finds any file or container that the caller may see, except the root.
   [[nodiscard]] std::optional<Ref> find(const ItemId& id) const;
@@ -49,10 +42,6 @@ class LibraryItems {
   [[nodiscard]] const Playlist& playlist(Ref ref) const;
   /// Returns null if the caller owns the playlist. Precondition: `ref` is in the table `playlists`.
   [[nodiscard]] const ForeignPlaylist* foreign(Ref ref) const;
-
- private:
-  const LibraryView& view_;
-  ScopeIndex& index_;
 };
 
 /// Where deleted items are listed: nowhere, in playlists and favourites, or in all personal lists.

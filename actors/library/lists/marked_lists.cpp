@@ -2,9 +2,9 @@
 
 #include "actors/library/entries/film_files.hpp"
 #include "actors/library/entries/list_key.hpp"
-#include "actors/library/lists/cleared_plays.hpp"
 #include "actors/library/lists/film_marks.hpp"
 #include "actors/library/lists/song_choices.hpp"
+#include "actors/library/marks/cleared_plays.hpp"
 
 #include <algorithm>
 #include <optional>

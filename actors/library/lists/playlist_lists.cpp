@@ -136,17 +136,6 @@ bool is_smart_file(const CatalogueStore& store, const StoredEntry& playlist) {
   return playlist.lists && store.text(playlist.extension) == "nsp";
 }
 
-std::string path_in_scope(const LibraryView& view, Slot file) {
-  auto path = view.store().path(file);
-  const auto& folder = view.store().text(view.store().at(file).folder);
-  for (const auto& place : view.scope().places()) {
-    if (place.folder == folder && path.starts_with(place.path + '/')) {
-      return path.substr(place.path.rfind('/') + 1);
-    }
-  }
-  return path;
-}
-
 ListSource playlists_source(const LibraryItems& items, Missing missing) {
   const auto candidates = [&items, missing] {
     auto refs = listed_playlist_files(items);

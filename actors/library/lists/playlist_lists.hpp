@@ -15,10 +15,6 @@ namespace hearth::home {
 [[nodiscard]] Refs listed_playlist_files(const LibraryItems& items);
 [[nodiscard]] bool is_smart_file(const CatalogueStore& store, const StoredEntry& playlist);
 
-/// Returns a file's path starting at its media folder or shared folder. Smart rules and imports
-/// compare this path, so that a user cannot probe for the names of folders that they may not see.
-[[nodiscard]] std::string path_in_scope(const LibraryView& view, Slot file);
-
 [[nodiscard]] ListSource playlists_source(const LibraryItems& items, Missing missing);
 [[nodiscard]] ListSource playlist_source(const LibraryItems& items, Ref playlist, Missing missing);
 /// Returns a suffix for a cached list's name, which changes with the list's inputs other than the

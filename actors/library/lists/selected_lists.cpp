@@ -1,10 +1,10 @@
 #include "actors/library/lists/selected_lists.hpp"
 
 #include "actors/library/entries/list_key.hpp"
-#include "actors/library/lists/cleared_plays.hpp"
 #include "actors/library/lists/film_filter.hpp"
 #include "actors/library/lists/film_lists.hpp"
 #include "actors/library/lists/playlist_lists.hpp"
+#include "actors/library/marks/cleared_plays.hpp"
 #include "messages/home/views.hpp"
 
 #include <algorithm>

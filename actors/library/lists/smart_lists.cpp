@@ -1,7 +1,7 @@
 #include "actors/library/lists/smart_lists.hpp"
 
 #include "actors/library/lists/followed_files.hpp"
-#include "actors/library/lists/smart_pass.hpp"
+#include "actors/library/smart/smart_pass.hpp"
 
 #include <algorithm>
 #include <chrono>

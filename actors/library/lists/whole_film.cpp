@@ -2,7 +2,7 @@
 
 #include "actors/library/entries/film_files.hpp"
 #include "actors/library/entries/stream_source.hpp"
-#include "actors/library/lists/cleared_plays.hpp"
+#include "actors/library/marks/cleared_plays.hpp"
 #include "actors/library/names/film_names.hpp"
 #include "actors/library/names/text_folding.hpp"
 #include "actors/library/names/track_labels.hpp"

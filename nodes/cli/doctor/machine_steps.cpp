@@ -4,7 +4,7 @@
 #include "nodes/cli/node_status.hpp"
 #include "nodes/cluster/admin/cluster_client.hpp"
 #include "nodes/common/account/own_device.hpp"
-#include "nodes/common/process/disk_health.hpp"
+#include "nodes/common/health/disk_health.hpp"
 #include "nodes/common/process/operator_socket.hpp"
 #include "nodes/common/process/running_nodes.hpp"
 #include "nodes/common/process/system_clock.hpp"

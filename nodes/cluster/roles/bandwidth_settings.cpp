@@ -2,7 +2,7 @@
 
 #include "messages/base/outside_text.hpp"
 #include "messages/base/text.hpp"
-#include "nodes/common/process/server_room.hpp"
+#include "nodes/common/health/server_room.hpp"
 #include "nodes/common/settings/node_settings.hpp"
 #include "nodes/common/support/text/quantity.hpp"
 

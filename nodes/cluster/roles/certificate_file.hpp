@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/directory/service_view.hpp"
-#include "nodes/common/process/health_monitor.hpp"
+#include "nodes/common/health/health_monitor.hpp"
 #include "nodes/common/support/files/file_watch.hpp"
 
 #include <filesystem>

@@ -1,6 +1,6 @@
 #include "nodes/cluster/roles/disk_reserve.hpp"
 
-#include "nodes/common/process/disk_health.hpp"
+#include "nodes/common/health/disk_health.hpp"
 #include "nodes/common/support/files/unique_fd.hpp"
 
 #include <cstdint>

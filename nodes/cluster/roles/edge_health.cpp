@@ -1,7 +1,7 @@
 #include "nodes/cluster/roles/edge_health.hpp"
 
+#include "nodes/common/health/outcome_metrics.hpp"
 #include "nodes/common/link/data_pool.hpp"
-#include "nodes/common/process/outcome_metrics.hpp"
 #include "nodes/common/support/text/time_text.hpp"
 
 namespace hearth::cli {

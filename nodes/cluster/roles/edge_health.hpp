@@ -2,7 +2,7 @@
 
 #include "actors/health/server_checks.hpp"
 #include "nodes/cluster/edge/edge_engine.hpp"
-#include "nodes/common/process/health_monitor.hpp"
+#include "nodes/common/health/health_monitor.hpp"
 
 #include <functional>
 #include <mutex>

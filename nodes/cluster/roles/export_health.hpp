@@ -1,7 +1,7 @@
 #pragma once
 
 #include "nodes/cluster/admin/last_export.hpp"
-#include "nodes/common/process/health_monitor.hpp"
+#include "nodes/common/health/health_monitor.hpp"
 
 #include <filesystem>
 #include <mutex>

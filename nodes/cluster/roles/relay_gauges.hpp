@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/relay/relay_ports.hpp"
-#include "nodes/common/process/health_monitor.hpp"
+#include "nodes/common/health/health_monitor.hpp"
 
 #include <atomic>
 #include <cstdint>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/replication/operator_desk.hpp"
-#include "nodes/common/process/health_monitor.hpp"
+#include "nodes/common/health/health_monitor.hpp"
 
 #include <cstdint>
 #include <functional>

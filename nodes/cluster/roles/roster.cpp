@@ -8,7 +8,7 @@
 #include "nodes/cluster/admin/server_files.hpp"
 #include "nodes/cluster/roles/disk_reserve.hpp"
 #include "nodes/cluster/roles/repeating.hpp"
-#include "nodes/common/process/disk_health.hpp"
+#include "nodes/common/health/disk_health.hpp"
 #include "nodes/common/process/short_node.hpp"
 #include "nodes/common/support/files/files.hpp"
 #include "nodes/common/support/monitoring/logging.hpp"

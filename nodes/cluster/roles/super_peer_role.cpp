@@ -6,11 +6,11 @@
 #include "nodes/cluster/roles/relay_gauges.hpp"
 #include "nodes/cluster/roles/roles.hpp"
 #include "nodes/cluster/roles/roster.hpp"
+#include "nodes/common/health/connection_tracking.hpp"
+#include "nodes/common/health/server_room.hpp"
 #include "nodes/common/link/socket.hpp"
-#include "nodes/common/process/connection_tracking.hpp"
 #include "nodes/common/process/drain_socket.hpp"
 #include "nodes/common/process/node_process.hpp"
-#include "nodes/common/process/server_room.hpp"
 #include "nodes/common/support/monitoring/logging.hpp"
 #include "nodes/common/support/program/descriptors.hpp"
 

@@ -8,7 +8,7 @@
 #include "messages/base/result.hpp"
 #include "messages/seal/endpoint.hpp"
 #include "messages/seal/identity.hpp"
-#include "nodes/common/process/health_monitor.hpp"
+#include "nodes/common/health/health_monitor.hpp"
 #include "nodes/common/process/node_options.hpp"
 #include "nodes/common/support/files/unique_fd.hpp"
 #include "nodes/common/support/monitoring/metrics.hpp"

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "messages/base/ids.hpp"
-#include "nodes/common/process/health_monitor.hpp"
+#include "nodes/common/health/health_monitor.hpp"
 #include "nodes/common/support/program/stop_signals.hpp"
 
 #include <condition_variable>

@@ -4,7 +4,7 @@
 
 #include "actors/home/revocation_port.hpp"
 #include "messages/base/ids.hpp"
-#include "nodes/common/process/health_monitor.hpp"
+#include "nodes/common/health/health_monitor.hpp"
 #include "nodes/home/backup/backup_file.hpp"
 
 #include <atomic>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "messages/base/result.hpp"
-#include "nodes/common/process/health_monitor.hpp"
+#include "nodes/common/health/health_monitor.hpp"
 #include "nodes/home/dlna/approved_networks.hpp"
 
 #include <filesystem>

@@ -2,7 +2,7 @@
 
 #include "actors/home/home_ports.hpp"
 #include "actors/home/reachability.hpp"
-#include "nodes/common/process/health_monitor.hpp"
+#include "nodes/common/health/health_monitor.hpp"
 #include "nodes/home/media/slow_films.hpp"
 
 #include <mutex>

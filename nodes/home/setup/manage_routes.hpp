@@ -1,9 +1,9 @@
 #pragma once
 
 #include "messages/base/ids.hpp"
+#include "nodes/common/health/health_monitor.hpp"
 #include "nodes/common/http/event_loop.hpp"
 #include "nodes/common/http/router.hpp"
-#include "nodes/common/process/health_monitor.hpp"
 #include "nodes/common/support/network/outside_port.hpp"
 
 #include <functional>

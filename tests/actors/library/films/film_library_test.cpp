@@ -1,5 +1,5 @@
 #include "actors/library/entries/tag_values.hpp"
-#include "actors/library/lists/linked_item.hpp"
+#include "actors/library/links/linked_item.hpp"
 #include "actors/library/names/video_roles.hpp"
 #include "messages/envelope/codec.hpp"
 #include "messages/home/library_question.hpp"

@@ -1,7 +1,7 @@
 #include "actors/library/entries/music_tags.hpp"
 #include "actors/library/entries/tag_values.hpp"
+#include "actors/library/links/linked_item.hpp"
 #include "actors/library/lists/container_files.hpp"
-#include "actors/library/lists/linked_item.hpp"
 #include "messages/home/library_question.hpp"
 #include "tests/support/stored_library.hpp"
 

@@ -1,4 +1,4 @@
-#include "actors/library/lists/linked_playlists.hpp"
+#include "actors/library/links/linked_playlists.hpp"
 
 #include "actors/library/lists/playlist_lists.hpp"
 #include "actors/library/lists/playlist_names.hpp"

@@ -1,7 +1,7 @@
-#include "actors/library/lists/link_contents.hpp"
+#include "actors/library/links/link_contents.hpp"
 
 #include "actors/library/entries/film_files.hpp"
-#include "actors/library/lists/link_offers.hpp"
+#include "actors/library/links/link_offers.hpp"
 #include "actors/library/lists/series_progress.hpp"
 #include "actors/library/marks/entry_origins.hpp"
 #include "actors/library/works/recording.hpp"

@@ -4,7 +4,7 @@
 #include "actors/health/metric_names.hpp"
 #include "actors/health/server_checks.hpp"
 #include "actors/runtime/durations.hpp"
-#include "nodes/common/process/health_monitor.hpp"
+#include "nodes/common/health/health_monitor.hpp"
 #include "nodes/common/store/object_store.hpp"
 
 #include <chrono>

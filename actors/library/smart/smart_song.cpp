@@ -1,10 +1,9 @@
-#include "actors/library/lists/smart_song.hpp"
+#include "actors/library/smart/smart_song.hpp"
 
 #include "actors/library/entries/list_key.hpp"
 #include "actors/library/entries/music_tags.hpp"
 #include "actors/library/entries/tag_values.hpp"
-#include "actors/library/lists/cleared_plays.hpp"
-#include "actors/library/lists/playlist_lists.hpp"
+#include "actors/library/marks/cleared_plays.hpp"
 #include "actors/library/names/catalogue_order.hpp"
 #include "actors/library/names/text_folding.hpp"
 #include "messages/base/text.hpp"
@@ -79,7 +78,7 @@ void add_file_to(SmartTotals& totals, const StoredEntry& song) {
   totals.size += song.size;
 }
 
-void add_song_to(SmartTotals& totals, const LibraryItems& items, Slot slot) {
+void add_song_to(SmartTotals& totals, const IndexedView& items, Slot slot) {
   const auto& song = items.store().at(slot);
   add_file_to(totals, song);
   if (const auto own = marked_totals(items.view().personal(), song.id).marks; own.play_count != 0) {

@@ -1,7 +1,7 @@
-#include "actors/library/lists/smart_pass.hpp"
+#include "actors/library/smart/smart_pass.hpp"
 
 #include "actors/library/entries/item_trace.hpp"
-#include "actors/library/lists/library_items.hpp"
+#include "actors/library/indexes/indexed_view.hpp"
 #include "actors/library/names/stable_hash.hpp"
 #include "actors/library/names/text_folding.hpp"
 
@@ -68,7 +68,7 @@ SmartPass::SmartPass(const SmartRules& rules, const ItemId& playlist, WallTime n
                 (share_of(0) == SIZE_MAX ? playlist_items_max : share_of(slot_count))),
       folded_(rules.fields.size()) {}
 
-std::optional<SmartResult> SmartPass::advance(const LibraryItems& items, WorkBudget& budget) {
+std::optional<SmartResult> SmartPass::advance(const IndexedView& items, WorkBudget& budget) {
   const auto& store = items.store();
   const auto source = items.index().entries(
       store, [&store](Slot slot) { return store.at(slot).kind == ItemKind::audio; });

@@ -1,4 +1,4 @@
-#include "nodes/common/process/health_monitor.hpp"
+#include "nodes/common/health/health_monitor.hpp"
 
 #include "actors/health/metric_names.hpp"
 #include "nodes/common/support/monitoring/logging.hpp"

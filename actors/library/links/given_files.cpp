@@ -1,4 +1,4 @@
-#include "actors/library/lists/given_files.hpp"
+#include "actors/library/links/given_files.hpp"
 
 #include "actors/library/entries/cue_tracks.hpp"
 #include "actors/library/entries/film_files.hpp"

@@ -3,7 +3,7 @@
 // can come to name other or more content. A share link therefore stores what its owner shared.
 // docs/dev/formats/access.md has the rules.
 
-#include "actors/library/lists/given_files.hpp"
+#include "actors/library/links/given_files.hpp"
 #include "actors/library/lists/library_items.hpp"
 #include "messages/home/access_messages.hpp"
 

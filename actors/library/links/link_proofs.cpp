@@ -1,8 +1,8 @@
-#include "actors/library/lists/link_proofs.hpp"
+#include "actors/library/links/link_proofs.hpp"
 
 #include "actors/library/entries/cue_tracks.hpp"
-#include "actors/library/lists/given_files.hpp"
-#include "actors/library/lists/link_contents.hpp"
+#include "actors/library/links/given_files.hpp"
+#include "actors/library/links/link_contents.hpp"
 
 #include <algorithm>
 

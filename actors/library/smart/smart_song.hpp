@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/library/lists/library_items.hpp"
+#include "actors/library/indexes/indexed_view.hpp"
 #include "actors/library/marks/smart_fields.hpp"
 
 #include <cstdint>
@@ -23,7 +23,7 @@ struct SmartTotals {
 
 /// SmartSong gives smart rules one song's fields, with the ratings and plays of `items`' account.
 struct SmartSong {
-  const LibraryItems& items;
+  const IndexedView& items;
   Slot slot;
   SmartDefaults defaults;
   std::uint64_t seed;

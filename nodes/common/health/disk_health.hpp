@@ -1,6 +1,6 @@
 #pragma once
 
-#include "nodes/common/process/health_monitor.hpp"
+#include "nodes/common/health/health_monitor.hpp"
 
 #include <cstdint>
 #include <filesystem>

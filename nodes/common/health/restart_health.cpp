@@ -1,4 +1,4 @@
-#include "nodes/common/process/restart_health.hpp"
+#include "nodes/common/health/restart_health.hpp"
 
 #include "actors/health/trends.hpp"
 #include "messages/base/split.hpp"

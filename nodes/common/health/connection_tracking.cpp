@@ -1,6 +1,6 @@
-#include "nodes/common/process/connection_tracking.hpp"
+#include "nodes/common/health/connection_tracking.hpp"
 
-#include "nodes/common/process/server_room.hpp"
+#include "nodes/common/health/server_room.hpp"
 
 #include <cstdint>
 #include <fmt/format.h>

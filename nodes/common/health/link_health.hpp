@@ -3,7 +3,7 @@
 #include "actors/link/link_counters.hpp"
 #include "actors/runtime/compared_clock.hpp"
 #include "messages/seal/node_list.hpp"
-#include "nodes/common/process/health_monitor.hpp"
+#include "nodes/common/health/health_monitor.hpp"
 
 #include <atomic>
 #include <memory>

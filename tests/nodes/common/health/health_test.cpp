@@ -3,7 +3,7 @@
 #include "actors/health/node_list_expiry.hpp"
 #include "actors/home/reachability.hpp"
 #include "nodes/cluster/roles/replica_health.hpp"
-#include "nodes/common/process/health_monitor.hpp"
+#include "nodes/common/health/health_monitor.hpp"
 #include "tests/actors/replication/survey_samples.hpp"
 #include "tests/support/home_bench.hpp"
 

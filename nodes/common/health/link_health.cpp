@@ -1,9 +1,9 @@
-#include "nodes/common/process/link_health.hpp"
+#include "nodes/common/health/link_health.hpp"
 
 #include "actors/health/metric_names.hpp"
 #include "actors/health/server_checks.hpp"
 #include "actors/link/link_self.hpp"
-#include "nodes/common/process/outcome_metrics.hpp"
+#include "nodes/common/health/outcome_metrics.hpp"
 #include "nodes/common/support/monitoring/logging.hpp"
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-#include "actors/library/lists/linked_item.hpp"
+#include "actors/library/links/linked_item.hpp"
 
 #include "actors/library/entries/film_files.hpp"
 #include "actors/library/entries/kept_pictures.hpp"

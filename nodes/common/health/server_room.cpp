@@ -1,7 +1,7 @@
-#include "nodes/common/process/server_room.hpp"
+#include "nodes/common/health/server_room.hpp"
 
 #include "actors/link/link_limits.hpp"
-#include "nodes/common/process/connection_tracking.hpp"
+#include "nodes/common/health/connection_tracking.hpp"
 #include "nodes/common/support/program/descriptors.hpp"
 
 #include <algorithm>

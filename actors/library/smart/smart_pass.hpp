@@ -2,8 +2,8 @@
 
 #include "actors/library/entries/work_budget.hpp"
 #include "actors/library/indexes/sorted_list.hpp"
-#include "actors/library/lists/smart_song.hpp"
 #include "actors/library/marks/smart_rules.hpp"
+#include "actors/library/smart/smart_song.hpp"
 #include "messages/base/types.hpp"
 
 #include <cstddef>
@@ -34,7 +34,7 @@ class SmartPass {
             IsNamed is_named);
 
   /// Works within `budget` on `items`, the author's library. Only the last step returns the result.
-  [[nodiscard]] std::optional<SmartResult> advance(const LibraryItems& items, WorkBudget& budget);
+  [[nodiscard]] std::optional<SmartResult> advance(const IndexedView& items, WorkBudget& budget);
 
  private:
   /// Caches a text field of the previous song with case and accents removed (folded). Folding is

@@ -1,7 +1,7 @@
-#include "actors/library/lists/link_offers.hpp"
+#include "actors/library/links/link_offers.hpp"
 
 #include "actors/library/entries/item_trace.hpp"
-#include "actors/library/lists/given_files.hpp"
+#include "actors/library/links/given_files.hpp"
 #include "actors/library/names/stable_hash.hpp"
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-#include "nodes/common/process/disk_health.hpp"
+#include "nodes/common/health/disk_health.hpp"
 
 #include "actors/health/server_checks.hpp"
 
