@@ -52,7 +52,7 @@ bool ChangeOrder::claim(MarkAspect aspect, const ItemId& item) {
 bool ChangeOrder::admit_play(const ItemId& item) {
   claim(MarkAspect::position, item);
   const bool is_latest = claim(MarkAspect::watched, item);
-  event_.stamps.push_back({MarkAspect::play, ItemId{wanted_.id.bytes}, event_.at_ms});
+  event_.stamps.push_back(applied_stamp(wanted_.id, event_.at_ms));
   const auto ref = items_.find(item);
   return is_latest || (ref && items_.marks(*ref).play_count != 0);
 }
@@ -72,6 +72,9 @@ bool ChangeOrder::admit() {
       [](const OneOf<CreatePlaylist, SetLanguages, ForgetHistory> auto&) { return true; },
       [](const PlaylistCommand auto&) { return true; },
       [](const ImportCommand auto&) { return true; }};
+  if (wanted_.is<CreatePlaylist, EditPlaylist, ReplaceEntries, AppendEntries, DeletePlaylist>()) {
+    event_.stamps.push_back(applied_stamp(wanted_.id, event_.at_ms));
+  }
   return std::visit(admit_command, wanted_.command);
 }
 

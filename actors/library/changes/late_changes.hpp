@@ -30,6 +30,11 @@ class ChangeOrder {
   const LibraryItems& items_;
 };
 
+/// Lets `PersonalData::has_applied` recognise a retry long after it has left the recent changes.
+[[nodiscard]] inline ChangeStamp applied_stamp(const ChangeId& id, std::int64_t at_ms) {
+  return {MarkAspect::play, ItemId{id.bytes}, at_ms};
+}
+
 /// Returns the id under which the time of the last change to `aspect` of `item` is kept. The files
 /// of a book share one id for their position, and the versions of a film one for every aspect.
 [[nodiscard]] ItemId stamp_subject(const LibraryItems& items, MarkAspect aspect,

@@ -3,6 +3,7 @@
 
 #include "actors/library/changes/earlier_imports.hpp"
 #include "actors/library/changes/import_index.hpp"
+#include "actors/library/changes/late_changes.hpp"
 #include "actors/library/changes/personal_library.hpp"
 #include "actors/library/changes/playlist_copies.hpp"
 #include "actors/library/entries/film_files.hpp"
@@ -393,7 +394,7 @@ Result<ItemsPage> PersonalLibrary::take_import(const PersonalChange& wanted,
     imported.unmatched.items = {*file};
   }
   const bool completes_copy = file && !file->title.empty() && playlist->offset != 0;
-  if (wanted.is_preview() || (file && !completes_copy)) {
+  if (wanted.is_preview() || view.personal().has_applied(wanted.id) || (file && !completes_copy)) {
     return std::move(imported.unmatched);
   }
   if (!imported.found.empty()) {
@@ -404,8 +405,10 @@ Result<ItemsPage> PersonalLibrary::take_import(const PersonalChange& wanted,
     write(step);
   }
   const auto relinked = view_for(caller, step.catalogue);
-  const auto event =
-      import_event(wanted, {imported.ids, caller, step.index.items(relinked), wanted.id});
+  auto event = import_event(wanted, {imported.ids, caller, step.index.items(relinked), wanted.id});
+  if (event) {
+    event->stamps.push_back(applied_stamp(wanted.id, caller.now.time_since_epoch().count()));
+  }
   if (const auto recorded = event ? record(*event, items, step, imported.unknown) : Result<void>();
       !recorded) {
     return recorded.error();
@@ -446,10 +449,11 @@ Result<ItemsPage> PersonalLibrary::import_nfo_marks(const ImportNfoMarks& wanted
                        stated.position_ms, stated.rating, stated.rating != 0},
                       items, events.back());
   }
-  for (const auto& event : events) {
-    if (const auto recorded = wanted.is_preview || event.imported.empty()
-                                  ? Result<void>()
-                                  : record(event, items, step);
+  const bool changes_nothing = wanted.is_preview || view.personal().has_applied(id);
+  for (auto& event : events) {
+    event.stamps.push_back(applied_stamp(id, empty.at_ms));
+    if (const auto recorded =
+            changes_nothing || event.imported.empty() ? Result<void>() : record(event, items, step);
         !recorded) {
       return recorded.error();
     }

@@ -237,12 +237,8 @@ Result<home::PersonalChange> with_query(home::PersonalChange change, const http:
   if (!query) {
     return Error{ErrorCode::value_invalid, "the query is not percent-encoded properly"};
   }
-  if (const auto text = query->find("changeId")) {
-    change.id = home::ChangeId::parse(*text).value_or(home::ChangeId{});
-    if (change.id.is_zero()) {
-      return Error{ErrorCode::value_invalid, "changeId must be 32 random hexadecimal digits"};
-    }
-  }
+  HEARTH_TRY_VALUE(id, change_id_in(*query));
+  change.id = id;
   if (auto* queue = std::get_if<home::SaveQueue>(&change.command);
       queue != nullptr && query->find("list")) {
     const auto list = item_of(*query->find("list"));
@@ -297,6 +293,15 @@ Result<void> record_change(const ApiContext& context, const PersonalRoute& route
 }
 
 }  // namespace
+
+Result<home::ChangeId> change_id_in(const http::Query& query) {
+  const auto text = query.find("changeId");
+  const auto id = home::ChangeId::parse(text.value_or("")).value_or(home::ChangeId{});
+  if (text && id.is_zero()) {
+    return Error{ErrorCode::value_invalid, "changeId must be 32 random hexadecimal digits"};
+  }
+  return id;
+}
 
 Error with_personal_limits(const Error& error) {
   if (error.code != ErrorCode::value_invalid || error.detail != explanation_of(error.code)) {

@@ -5,6 +5,7 @@
 #include "messages/base/result.hpp"
 #include "messages/home/access_commands.hpp"
 #include "messages/home/views.hpp"
+#include "messages/seal/digest.hpp"
 #include "nodes/common/http/problem.hpp"
 #include "nodes/common/support/text/time_text.hpp"
 #include "nodes/home/api/history_route.hpp"
@@ -37,6 +38,12 @@ std::string dumped(const TransferJson& json) {
 
 bool has_no_marks(const Item& item) {
   return item.context.marks == home::PersonalMarks{};
+}
+
+/// Each part of an import is a change of its own, and gets the same id whenever it is sent again.
+home::ChangeId id_of_part(const home::ChangeId& whole, std::size_t part) {
+  const auto text = fmt::format("hearth import 1 {} {}", to_text(whole), part);
+  return whole.is_zero() ? whole : seal::digest_as<home::ChangeId>(Bytes(text.begin(), text.end()));
 }
 
 /// Transfer is one request that takes many questions. It lives while one is under way, and an error
@@ -100,6 +107,7 @@ class Transfer final : public std::enable_shared_from_this<Transfer> {
     if ((preview != "true" && preview != "false") || (person && !check_new_name(*person))) {
       return Error{ErrorCode::value_invalid, "preview is true or false, and person is a name"};
     }
+    HEARTH_TRY_VALUE(change_id, change_id_in(query.value_or(http::Query{})));
     const bool is_preview = preview == "true";
     person_ = person.value_or("");
     notes_ = std::move(file.notes);
@@ -109,6 +117,7 @@ class Transfer final : public std::enable_shared_from_this<Transfer> {
         std::visit(Overloaded{[&](home::ImportCommand auto& each) { each.is_preview = is_preview; },
                               [](auto& /*other*/) {}},
                    change.command);
+        change.id = id_of_part(change_id, changes_.size());
         change.person = person_;
         matched_ += change.described().size();
         tells_matched_ = is_preview || change.is<home::ImportNfoMarks>();

@@ -238,6 +238,11 @@ void give_order(RendererService& renderers, const Caller& caller, const std::str
       given.carry_out(player, caller);
     } else if (absent != nullptr) {
       caller.answer(*absent, found.error());
+    } else if (caller.exchange->request().method == "GET" &&
+               query_of(caller).find("optional") == "true") {
+      http::Response none;
+      none.status = 204;
+      caller.exchange->respond(std::move(none));
     } else {
       caller.refuse(found.error());
     }
