@@ -117,14 +117,13 @@ test("a file that has changed is fetched anew, and one that is gone can be remov
   );
 });
 
-longTest("the app's copy follows an upgrade, and a return to a release without one", async () => {
-  // This front passes the app on with the name of a release in it. The release "old" has no worker.
+longTest("the app's copy follows an upgrade", async () => {
+  // This front passes the app on with the name of a release in it.
   let release = "first";
   const pem = readFileSync(site.key);
   const front = createServer({ key: pem, cert: pem }, ({ url = "/" }, response) => {
-    if (release !== "old") response.setHeader("Hearth-Answer", "1");
+    response.setHeader("Hearth-Answer", "1");
     if (url.startsWith("/api/")) return void response.end('{"signedIn": false}');
-    if (url === "/worker.js" && release === "old") url = "/no-worker.js";
     void fetch(gateway + url, { headers: { Authorization: `Bearer ${token}` } }).then(
       async (file) => {
         response.writeHead(file.status, { "Content-Type": file.headers.get("Content-Type") ?? "" });
@@ -142,10 +141,6 @@ longTest("the app's copy follows an upgrade, and a return to a release without o
     release = "second";
     await page.reload();
     await shows().waitFor({ state: "attached" });
-    release = "old";
-    await until("the old release shows", async () =>
-      page.reload().then(async () => (await shows().count()) > 0),
-    );
   } finally {
     await page.context().close();
     front.close().closeAllConnections();

@@ -15,7 +15,6 @@ function PlaylistDialog({ playlist, close }: { playlist?: Item; close: () => voi
   const home = playlist?.home ?? homeId.value;
   const isGuest = homes.value?.some(({ id, owner }) => id === home && owner);
   const save = async (name: string, comment: string) => {
-    // Only what has changed is sent, because a home of an earlier release knows only the name.
     await changePlaylist(home, playlist ? "PATCH" : "POST", playlist?.id ?? "", {
       name,
       rules,

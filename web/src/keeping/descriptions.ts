@@ -120,7 +120,6 @@ export class Survey {
       isSame
         ? listed.slice(at * runLength, (at + 1) * runLength)
         : fetchAll(listing, runLength, at * runLength);
-    // A home of release 0.1 knows no offsets.
-    return Promise.all(isKnown.map(run)).then((parts) => parts.flat(), whole);
+    return (await Promise.all(isKnown.map(run))).flat();
   }
 }

@@ -1,7 +1,7 @@
 // Which of the owner's items have a live share link.
 
 import type { Links } from "../api/types";
-import { get, type ApiError } from "../requests/client";
+import { get } from "../requests/client";
 import { homePath } from "../requests/library";
 import { can, homes } from "../state/session";
 import { mayAskHome } from "./contents";
@@ -11,13 +11,9 @@ import { t } from "../words/words";
 export const mayShare = (home: string): boolean =>
   can("links") && mayAskHome() && !homes.value?.some(({ id, owner }) => id === home && owner);
 
-/** The home lists no expired link. One of release 0.1 has no links, and refuses the question. */
+/** The home lists no expired link. */
 export async function fetchLinks(home: string): Promise<Links> {
-  const none = { links: [] };
-  if (!mayShare(home)) return none;
-  return get<Links>(`${homePath(home)}/links`).catch((error: ApiError) =>
-    error.isPassing ? Promise.reject(error) : none,
-  );
+  return mayShare(home) ? get<Links>(`${homePath(home)}/links`) : { links: [] };
 }
 
 /** Says so if a new link will not work for a friend elsewhere. Without an answer, it says nothing. */

@@ -2,7 +2,7 @@
 
 import { signal } from "@preact/signals";
 import { useEffect, useMemo } from "preact/hooks";
-import { ApiError, isOffline } from "../requests/client";
+import { isOffline } from "../requests/client";
 import { fetchAll, fetchPage, type Listing } from "../requests/library";
 import type { Item, Page } from "../api/types";
 import { opensOffline } from "../state/app_copy";
@@ -56,8 +56,6 @@ export class PagedList implements Sequence {
   private wanted = [0];
   private inView = { offset: 0, limit: 1 };
   private round = 0;
-  /** A home that runs an older version knows no offsets, so its lists grow page by page. */
-  private usesCursors = false;
   /** Edits that the home has not confirmed yet. What it sends meanwhile may lack them. */
   private unsaved = 0;
   private editedInRound = 0;
@@ -93,7 +91,7 @@ export class PagedList implements Sequence {
   get mark(): Mark | undefined {
     const { words, seed } = this.listing;
     const isBusy = this.fetching.size > 0 || this.unsaved > 0;
-    if (words || seed !== undefined || isBusy || this.usesCursors || this.error) return undefined;
+    if (words || seed !== undefined || isBusy || this.error) return undefined;
     const { offset, limit } = this.inView;
     const length = Math.min(limit, (this.total ?? 0) - offset);
     const items = Array.from({ length }, (_, n) => this.at(offset + n));
@@ -191,27 +189,17 @@ export class PagedList implements Sequence {
   }
 
   private async fetch(number: number): Promise<void> {
-    const { round, usesCursors } = this;
-    const { total } = this.state.peek();
+    const { round } = this;
     const offset = number * this.pageSize;
-    const cursor = this.pages.get(number - 1)?.next;
-    if (usesCursors && number > 0 && !cursor) return;
     this.fetching.add(number);
     try {
-      const paging = usesCursors ? { cursor } : { offset };
-      const page = await fetchPage(this.listing, { ...paging, limit: this.pageSize });
+      const page = await fetchPage(this.listing, { offset, limit: this.pageSize });
       if (round >= this.editedInRound) this.keep(number, { ...page, round });
       const seen = offset + page.items.length;
       const length = Math.max(page.total ?? 0, page.next ? seen + 1 : page.items.length && seen);
-      this.state.value = {
-        total: usesCursors && page.next ? Math.max(total ?? 0, length) : length,
-      };
+      this.state.value = { total: length };
     } catch (error) {
-      if (!usesCursors && error instanceof ApiError && error.code === "home_outdated") {
-        this.usesCursors = true;
-      } else {
-        this.state.value = { total: this.state.peek().total, error };
-      }
+      this.state.value = { total: this.state.peek().total, error };
     }
     this.fetching.delete(number);
     this.fetchWanted();
@@ -222,7 +210,7 @@ export class PagedList implements Sequence {
     this.pages.set(number, page);
     // The first page stays, because it decides how the list is laid out.
     const [oldest = 0] = [...this.pages.keys()].filter(Boolean);
-    if (this.pages.size > pagesKept && !this.usesCursors) this.pages.delete(oldest);
+    if (this.pages.size > pagesKept) this.pages.delete(oldest);
   }
 }
 

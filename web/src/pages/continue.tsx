@@ -22,7 +22,7 @@ const allMax = 500;
 
 /**
  * The home gives all in the first list, in the order of last use. The next episodes follow that for
- * the sake of an older home, and of what is kept here. The queue has the player's bar.
+ * the sake of what is kept here. The queue has the player's bar.
  */
 function choose(lists: PagedList[], wantsMusic = false): ItemProps[] {
   const works = new Set<string>();

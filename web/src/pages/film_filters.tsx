@@ -40,7 +40,6 @@ function Facet({ name, label, facets }: FacetProps) {
   );
 }
 
-/** An older home has no filters. */
 export function FilmFilters({ view }: { view: string }) {
   const home = homeId.value;
   const { value: filters } = useLoad(async () => {

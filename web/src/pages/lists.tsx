@@ -15,10 +15,9 @@ import {
   mdiShuffleVariant,
 } from "@mdi/js";
 import type { ComponentChildren } from "preact";
-import { useEffect } from "preact/hooks";
 import type { Item } from "../api/types";
 import { stored } from "../browser/storage";
-import { isOffline, lacksView, withQuery } from "../requests/client";
+import { isOffline, withQuery } from "../requests/client";
 import { isConfirmed } from "../requests/offline";
 import { homeName, shownTitle } from "../text/format";
 import { isPlayable, knownContents } from "../library/contents";
@@ -158,8 +157,6 @@ export function PlaceScreen({ place }: { place: Place }) {
     filter,
   });
   const show = (other: string) => replace(withQuery(`#/${name}`, { view: other }));
-  const isUnknown = !route.value.query.view && view !== name && lacksView(list.error);
-  useEffect(() => void (isUnknown && show(name)), [isUnknown]);
   const hasMusic = list.firstPage().some((item) => knownContents(item)?.hasMusic ?? true);
   const order = (by: string) => {
     stored.set(`order-${name}`, by);
@@ -246,7 +243,6 @@ function ViewShelf({ view, title, more = view }: { view: string; title: string; 
   return <Shelf title={title} list={list} more={`#/${more}`} />;
 }
 
-/** An older home lacks some of these views, and then shows fewer shelves. */
 function MusicShelves() {
   return (
     <>
@@ -330,16 +326,11 @@ function useRecentMusic() {
 export function StartScreen() {
   const lists = useShelves();
   const music = useRecentMusic();
-  // A home without series is not so old that it needs a warning.
-  const known = lists.filter(
-    ({ view, list }) => !(["next-up", "series"].includes(view) && lacksView(list.error)),
-  );
-  const error = known.find(({ list }) => list.error)?.list.error;
+  const error = lists.find(({ list }) => list.error)?.list.error;
   const isLoading =
     !error &&
-    (known.some(({ list }) => list.total === undefined) ||
+    (lists.some(({ list }) => list.total === undefined) ||
       (music.total === undefined && !music.error && isConfirmed.value));
-  const isOutdated = lacksView(error);
   const owner = home.value?.owner;
   const person = signedIn()?.login?.person;
   const retry = () => lists.forEach(({ list }) => list.refresh());
@@ -361,17 +352,10 @@ export function StartScreen() {
       )}
       <HomeAlerts />
       {person && <p class="about">{t("Signed in as {name}", { name: person })}</p>}
-      {isOutdated && (
-        <Empty icon={mdiFolder}>
-          {rich("This home runs an older Hearth. Upgrade it, or {link}.", {
-            link: <a href="#/folders">{t("browse its folders")}</a>,
-          })}
-        </Empty>
-      )}
       {isOffline.value && keeps.value.length > 0 && (
         <ViewShelf view="kept" title={t("On this device")} />
       )}
-      {error !== undefined && !isOutdated && <Failure error={error} retry={retry} />}
+      {error !== undefined && <Failure error={error} retry={retry} />}
       {isLoading ? (
         <Loading />
       ) : (
@@ -386,7 +370,7 @@ export function StartScreen() {
           {has("recent-albums") && !has("films", "series", "photos") && <MusicShelves />}
         </>
       )}
-      {!isOffline.value && known.every(({ list }) => list.total === 0) && (
+      {!isOffline.value && lists.every(({ list }) => list.total === 0) && (
         <Empty icon={mdiFolder}>
           {t("No music, film or photo has been found yet in the media folders.")} <HowToAdd />
         </Empty>

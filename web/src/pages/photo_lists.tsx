@@ -49,8 +49,8 @@ function Albums() {
 
 function Folders() {
   const list = useList({ home: homeId.value, view: "photos", filter: { folders: "true" } });
-  // An older home answers with the photos themselves. Those at the library's top have no folder.
-  return list.at(0)?.kind === "image" || list.total === 0 ? (
+  // Photos at the library's top have no folder.
+  return list.total === 0 ? (
     <EmptyList icon={mdiImage}>
       <a href="#/folders">{t("All folders")}</a>
     </EmptyList>

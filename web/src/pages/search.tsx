@@ -1,6 +1,6 @@
 import { mdiMagnify } from "@mdi/js";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
-import { isOffline, lacksView, withQuery } from "../requests/client";
+import { isOffline, withQuery } from "../requests/client";
 import { childrenOf, fetchAll, type Listing } from "../requests/library";
 import type { Item } from "../api/types";
 import { namesMonth } from "../text/format";
@@ -88,7 +88,7 @@ function Results({ words }: { words: string }) {
     return { ...group, list, best, isExact };
   });
   const months = useMonths(words);
-  const failed = found.find(({ list }) => list.error && !lacksView(list.error))?.list;
+  const failed = found.find(({ list }) => list.error)?.list;
   const retry = () => found.forEach(({ list }) => list.refresh());
   const isLate = useLoad(() => new Promise((go) => setTimeout(go, keptAfterMs, true)), words).value;
   const isWaiting = !months || found.some(({ list }) => list.total === undefined && !list.error);

@@ -35,11 +35,6 @@ export class ApiError extends Error {
   }
 }
 
-/** Whether a view has failed because the home is too old to have it. */
-export function lacksView(error: unknown): boolean {
-  return error instanceof ApiError && ["home_outdated", "item_unknown"].includes(error.code);
-}
-
 /** Counts the requests that were refused for want of a login. */
 export const refusals = signal(0);
 
@@ -147,13 +142,13 @@ async function ping(credentials: RequestCredentials = "omit"): Promise<boolean> 
   if (!response) return false;
   noteRetryAfter(response);
   const mayWantLogin = credentials === "omit" && response.status < 500;
-  return (await isFromHome(response)) || (mayWantLogin && ping("same-origin"));
+  return isFromHome(response) || (mayWantLogin && ping("same-origin"));
 }
 
 /** Every answer passes here, so that no other code ever sees the status of a proxy's. */
-async function ofHome(response: Response | undefined): Promise<Response> {
+function ofHome(response: Response | undefined): Response {
   if (response) noteRetryAfter(response);
-  if (response && (await isFromHome(response))) {
+  if (response && isFromHome(response)) {
     noteAnswer();
     return response;
   }

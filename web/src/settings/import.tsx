@@ -261,7 +261,7 @@ export function ImportPanel() {
   const takeFile = (file: File) =>
     show(async () => {
       const data = await readFile(file);
-      // One's own export needs no second look, and a home of an earlier release has no preview.
+      // One's own export needs no second look.
       return runImports([{ data, person }], !data.format || person !== "");
     });
   const choose = (name: string) => {

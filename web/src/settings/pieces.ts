@@ -2,7 +2,7 @@
 
 import type { ImportedFile, ImportedItem } from "../api/types";
 
-/** A request may have 512 KiB, and at a home of release 0d02da35 10,000 items. */
+/** A request may have 512 KiB and 40,000 items. */
 const pieceBytesMax = 400 * 1024;
 const pieceItemsMax = 10_000;
 

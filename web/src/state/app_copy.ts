@@ -20,10 +20,9 @@ export function keepAppCopy(isBusy: () => boolean): void {
   const reload = () => !isBusy() && location.reload();
   const update = () => {
     if (document.hidden || isOffline.peek()) return;
-    // To register again would bring back a worker that has just left, because its home has none.
-    const isKnown = workers.controller?.scriptURL.endsWith(workerUrl);
-    (isKnown ? workers.getRegistration() : workers.register(workerUrl))
-      .then((registration) => registration?.update())
+    workers
+      .register(workerUrl)
+      .then((registration) => registration.update())
       .catch(() => {});
   };
   addEventListener("pointerdown", touch, { once: true });

@@ -104,7 +104,7 @@ const storePatienceMs = 3000;
 /** Many requests fail at once when a login ends, and the home takes each question for a guess. */
 const openQuestions = new Map<unknown, Promise<LoginRevocation>>();
 
-/** The local origin has no logins, and a home of release 0.5 cannot tell. */
+/** The local origin has no logins. */
 async function isRevoked(login: unknown): Promise<boolean> {
   if (!login || login === "local") return false;
   const asked =

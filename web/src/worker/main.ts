@@ -18,14 +18,13 @@ const worker = self as unknown as {
   addEventListener(name: string, handle: (event: WorkerEvent) => void): void;
   skipWaiting(): Promise<void>;
   clients: { claim(): Promise<void> };
-  registration: ServiceWorkerRegistration;
 };
 
 /** A proxy's page must not become a part of the app. */
 async function fetchFile(path: string): Promise<[string, Response]> {
   for (const cache of ["default", "reload"] as const) {
     const response = await fetch(path, { cache });
-    if (response.ok && (await isFromHome(response)))
+    if (response.ok && isFromHome(response))
       return [path, new Response(await response.blob(), response)];
   }
   throw new TypeError(path);
@@ -53,13 +52,6 @@ async function dropOldCopies(): Promise<void> {
   await worker.clients.claim();
 }
 
-/** A home that has gone back to a release without a worker must not be hidden by this one. */
-async function leaveIfUnwanted(): Promise<void> {
-  const response = await fetch(location.href, { cache: "no-cache" }).catch(() => undefined);
-  if (response?.status === 404 && (await isFromHome(response)))
-    await worker.registration.unregister();
-}
-
 async function answer(request: Request, path: string): Promise<Response> {
   const cacheName = path.startsWith("/assets/") ? undefined : BUILD.version;
   const copy = await caches.match(path, { cacheName, ignoreVary: true }).catch(() => undefined);
@@ -83,5 +75,4 @@ worker.addEventListener("fetch", (event) => {
   const isOfApp = BUILD.paths.includes(pathname) || pathname.startsWith("/assets/");
   if (event.request.method !== "GET" || origin !== location.origin || !isOfApp) return;
   event.respondWith(answer(event.request, pathname));
-  if (pathname === "/") event.waitUntil(leaveIfUnwanted());
 });
