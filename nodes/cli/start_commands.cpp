@@ -210,8 +210,7 @@ Result<void> stop_and_wait(const std::string& named) {
   HEARTH_TRY_VALUE(home, answering_home(data));
   const auto answer = ApiClient(home).post("/setup/stop");
   if (!answer && answer.error().code == ErrorCode::not_found) {
-    return Error{ErrorCode::not_found,
-                 "this home is embedded, or older than 0.6: stop it where it was started"};
+    return Error{ErrorCode::not_found, "this home is embedded: stop it where it was started"};
   }
   HEARTH_TRY(answer);
   if (!comes_true([&] { return !is_in_use(data); })) {

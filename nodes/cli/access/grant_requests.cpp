@@ -378,9 +378,6 @@ Result<Json> list_grants(const GrantCall& call) {
   Json grants = Json::array();
   for (const auto& home : homes.value()) {
     auto listed = call.api.get(grants_path(call, home));
-    if (!listed && listed.error().code == ErrorCode::home_outdated && homes.value().size() > 1) {
-      continue;  // Such a home has none.
-    }
     if (!listed) {
       return listed;
     }

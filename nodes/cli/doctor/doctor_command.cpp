@@ -102,9 +102,8 @@ ExitCode run_doctor(const DoctorFlags& flags) {
                              {"conversion", [&] { return media.reported("conversion"); }},
                              {"listing", [&] { return media.listing(); }},
                              {"first-byte", [&] { return media.first_byte(); }},
-                             {"converter", [&] { return media.conversion(); }},
-                             {"replaced", [&] { return media.replaced(); }}});
-  for (const auto* check : {"upgrade", "removed", "sleep"}) {
+                             {"converter", [&] { return media.conversion(); }}});
+  for (const auto* check : {"replaced", "upgrade", "removed", "sleep"}) {
     steps.push_back({check, [&media, check] { return media.reported(check); }});
   }
   if (!machine.is_standalone()) {

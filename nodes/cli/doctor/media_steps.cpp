@@ -103,7 +103,7 @@ Verdict presence_of(const Json& homes, const std::string& chosen, bool warns_of_
              : Verdict{Status::warning, name + " is online, but not " + offline, wake};
 }
 
-/// A relay is no fault, so this is only a note. An older gateway does not tell the path.
+/// A relay is no fault, so this is only a note.
 std::string path_note(const LibraryAccess& access, const std::string& home) {
   const auto path = ApiClient(access.connection).get("/homes/" + home + "/path");
   const auto kind = path ? text_at(path.value(), "path") : "local";
@@ -260,15 +260,6 @@ Json MediaSteps::ask_local_home(const std::string& path) const {
   }
   const auto answer = get_from_node(*local, path);
   return answer ? answer.value() : Json();
-}
-
-Verdict MediaSteps::replaced() const {
-  const auto health = ask_local_home("/manage/health");
-  if (health.contains("version") && !health.contains("commit")) {
-    return {Status::warning, "the home still runs release 0.5 or an earlier one",
-            "stop it and start it again; from 0.6 on, it restarts by itself after an upgrade"};
-  }
-  return reported("replaced");
 }
 
 Verdict MediaSteps::conversion() const {

@@ -32,8 +32,6 @@ class MediaSteps {
   [[nodiscard]] Verdict first_byte() const;
   /// Has the home of this machine begin to convert a song or film. No detail: nothing is wrong.
   [[nodiscard]] Verdict conversion() const;
-  /// Whether that home still runs a program that has been replaced. No detail: it does not.
-  [[nodiscard]] Verdict replaced() const;
   /// The way of a browser to this machine's home, or on a server to the edges. The verdict has
   /// no detail if there is no such way.
   [[nodiscard]] Verdict browsers() const;

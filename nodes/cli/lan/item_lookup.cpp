@@ -153,14 +153,9 @@ Result<Matches> search_words(const ApiClient& api, const TypedPlace& place) {
   Candidates lists;
   Candidates files;
   for (auto& search : searches) {
-    auto found = candidates_in(search.get());
-    if (found) {
-      auto& group = &search == &searches.back() ? files : lists;
-      group.insert(group.end(), found.value().begin(), found.value().end());
-    } else if (found.error().code != ErrorCode::home_outdated &&
-               &search != &searches.at(3)) {  // An older gateway knows no series.
-      return found.error();
-    }
+    HEARTH_TRY_VALUE(found, candidates_in(search.get()));
+    auto& group = &search == &searches.back() ? files : lists;
+    group.insert(group.end(), found.begin(), found.end());
   }
   return Matches{std::move(lists), std::move(files)};
 }

@@ -34,7 +34,6 @@ struct PlayFlags {
   bool resumes = false;
 
   [[nodiscard]] std::string what() const { return fmt::format("{}", fmt::join(words, " ")); }
-  /// An older home knows neither member, so only those that were given are sent.
   [[nodiscard]] Json with_tracks(Json body) const {
     if (!sound.empty()) {
       body["sound"] = sound;

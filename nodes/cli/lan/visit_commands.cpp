@@ -95,19 +95,8 @@ Result<Json> start_visit(const ApiClient& api, const VisitFlags& flags) {
 }
 
 Result<Json> allow_devices(const ApiClient& api, const VisitFlags& flags) {
-  if (const auto& all = flags.devices; all.size() > 1) {
-    const std::vector others(all.begin() + 1, all.end());
-    auto together = api.send("POST", "/visit/allow", {{"device", all.front()}, {"others", others}});
-    // A gateway of an earlier release takes them only one by one.
-    if (together || !together.error().detail.starts_with(R"("others" in the body is not known)")) {
-      return together;
-    }
-  }
-  Result<Json> answer = Json::object();
-  for (auto device = flags.devices.begin(); answer && device != flags.devices.end(); ++device) {
-    answer = api.send("POST", "/visit/allow", {{"device", *device}});
-  }
-  return answer;
+  const std::vector others(flags.devices.begin() + 1, flags.devices.end());
+  return api.send("POST", "/visit/allow", {{"device", flags.devices.front()}, {"others", others}});
 }
 
 }  // namespace

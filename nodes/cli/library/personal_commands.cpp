@@ -89,7 +89,7 @@ Result<Json> write_without(const ApiClient& api, const std::string& base, const 
     std::erase(kept, item);
   }
   Json body{{"items", kept}};
-  if (playlist.contains("revision")) {  // An earlier release has none.
+  if (playlist.contains("revision")) {
     body["revision"] = playlist["revision"];
   }
   return api.send("PUT", base + "/playlists/" + id + "/items", body);

@@ -204,26 +204,12 @@ Result<std::string> read_source(const ImportWish& wish, std::vector<std::string>
              : read_import_file(wish.file);
 }
 
-std::string import_query(const ImportWish& wish, bool is_preview) {
-  return fmt::format("?preview={}{}{}", is_preview,
-                     wish.person.empty() ? "" : "&person=", percent_encoded(wish.person));
-}
-
-/// A gateway of an earlier release ignores the query, and would import for the caller. It lacks the
-/// route for NFO files, which came with the query. Asking there also finds a wrong name early.
-Result<void> check_import_query(const ApiClient& api, const std::string& path,
-                                const ImportWish& wish) {
-  if (!wish.is_preview && wish.person.empty()) {
-    return {};
-  }
-  const auto known = api.post(path + "/nfo" + import_query(wish, true));
-  return known || known.error().code == ErrorCode::not_allowed ? Result<void>() : known.error();
-}
-
 Result<ImportCounts> send_import(const ApiClient& api, const std::string& path,
                                  const ImportWish& wish, std::string_view text,
                                  ImportReport& report) {
-  const auto route = path + (wish.reads_nfo ? "/nfo" : "") + import_query(wish, wish.is_preview);
+  const auto route =
+      fmt::format("{}{}?preview={}{}{}", path, wish.reads_nfo ? "/nfo" : "", wish.is_preview,
+                  wish.person.empty() ? "" : "&person=", percent_encoded(wish.person));
   const auto send = [&](const Json& piece) -> Result<void> {
     const auto answer = api.send("POST", route, piece);
     if (!answer) {
@@ -278,9 +264,6 @@ Result<void> import_personal(const ApiClient& api, const LibraryOptions& options
   const auto path = personal_path(api, options);
   if (!path) {
     return path.error();
-  }
-  if (auto checked = check_import_query(api, path.value(), wish); !checked) {
-    return checked;
   }
   ImportReport report;
   const auto text = read_source(wish, report.notes);

@@ -98,10 +98,9 @@ Result<Connection> home_behind(const std::string& gateway) {
       return home_in(data, gateway);
     }
   }
-  return Error{ErrorCode::not_found,
-               gateway +
-                   " is a gateway or an older home: run this on the home's machine, and name "
-                   "the home's page with --to"};
+  return Error{ErrorCode::not_found, gateway +
+                                         " is a gateway: run this on the home's machine, and name "
+                                         "the home's page with --to"};
 }
 
 Result<void> wait_for_https(const std::filesystem::path& data, const HttpsCheck& check) {

@@ -64,7 +64,7 @@ Result<Connection> from_home_folder(const std::filesystem::path& data) {
   if (!found && found.error().code == ErrorCode::not_found) {
     return Error{ErrorCode::unreachable,
                  fmt::format("the home in {} has not written its address: wait until it has "
-                             "started, or name it with --to if it is older or its disk is full",
+                             "started, or name it with --to if its disk is full",
                              data.string())};
   }
   return found;

@@ -106,32 +106,9 @@ http::RouteHandler view_route(const ApiContext& context, home::View view) {
   };
 }
 
-/// The last view of each release, the newest first.
-constexpr std::array last_views{home::view_names.back().view, home::View::episodes,
-                                home::View::queue};
-
-/// A home that cannot be asked is taken to have all views.
-void send_views(media::MediaSource& library, const NodeId& home, const ExchangePtr& exchange,
-                std::size_t release) {
-  const auto send = [&library, home, exchange, release](const Result<home::Item>& view) {
-    const bool is_older = !view && (view.error().code == ErrorCode::item_unknown ||
-                                    view.error().code == ErrorCode::home_outdated);
-    if (is_older && release + 2 < last_views.size()) {
-      send_views(library, home, exchange, release + 1);
-    } else {
-      exchange->respond(ok(views_json(last_views.at(release + (is_older ? 1 : 0)))));
-    }
-  };
-  library.show(home, home::view_id(last_views.at(release)), send);
-}
-
-void list_views(const ApiContext& context, const ExchangePtr& exchange, const PathValues& values) {
+void list_views(const ExchangePtr& exchange, const PathValues& values) {
   const auto home = home_of(values);
-  if (!home) {
-    exchange->respond(http::problem_of(home.error()));
-    return;
-  }
-  send_views(context.library, home.value(), exchange, 0);
+  exchange->respond(home ? ok(views_json()) : http::problem_of(home.error()));
 }
 
 /// By the path that people see, or by the id that shares have.
@@ -238,10 +215,7 @@ void add_api_routes(http::Router& router, const ApiContext& context) {
                    exchange, [](const client::HomesView& view) { return ok(homes_json(view)); }));
              });
   router.add({"GET", "/api/v1/homes/{home}/items"}, browse_route(context));
-  router.add({"GET", "/api/v1/homes/{home}/views"},
-             [context](const ExchangePtr& exchange, const PathValues& values) {
-               list_views(context, exchange, values);
-             });
+  router.add({"GET", "/api/v1/homes/{home}/views"}, list_views);
   router.add({"GET", "/api/v1/homes/{home}/views/{view}"}, browse_route(context));
   router.add({"GET", "/api/v1/homes/{home}/queue"}, view_route(context, home::View::queue));
   router.add({"GET", "/api/v1/homes/{home}/languages"}, view_route(context, home::View::films));

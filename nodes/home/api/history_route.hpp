@@ -13,7 +13,7 @@ namespace hearth::gateway {
 
 using DescribeItem = std::function<nlohmann::ordered_json(const home::Item&)>;
 
-/// `page` answers a `history_question`. That of a home before 0.7 gives no entries.
+/// `page` answers a `history_question`.
 [[nodiscard]] nlohmann::ordered_json history_json(const home::ItemsPage& page,
                                                   const DescribeItem& describe);
 

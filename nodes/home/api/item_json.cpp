@@ -236,12 +236,9 @@ Json homes_json(const client::HomesView& view) {
   return {{"homes", std::move(own)}};
 }
 
-Json views_json(home::View last) {
+Json views_json() {
   Json views = Json::array();
   for (const auto& each : home::view_names) {
-    if (each.view > last) {
-      continue;
-    }
     views.push_back(
         {{"name", each.name}, {"id", to_text(home::view_id(each.view))}, {"title", each.title}});
   }

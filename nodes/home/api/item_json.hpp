@@ -34,7 +34,7 @@ struct MediaUrls {
 };
 
 [[nodiscard]] nlohmann::ordered_json homes_json(const client::HomesView& view);
-[[nodiscard]] nlohmann::ordered_json views_json(home::View last);
+[[nodiscard]] nlohmann::ordered_json views_json();
 [[nodiscard]] nlohmann::ordered_json item_json(const home::Item& item, const MediaUrls& urls);
 [[nodiscard]] nlohmann::ordered_json languages_json(const home::Languages& languages);
 [[nodiscard]] nlohmann::ordered_json page_json(const home::ItemsPage& page, const MediaUrls& urls);

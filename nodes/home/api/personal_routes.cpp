@@ -230,7 +230,7 @@ Result<home::PersonalChange> change_in(const http::Request& request, const Perso
 }
 
 /// An app that sends a change again, or late, gives its id and age. An age needs no right clock.
-/// A queue's list is in the query too, where an older release ignores it.
+/// A queue's list is in the query too.
 Result<home::PersonalChange> with_query(home::PersonalChange change, const http::Request& request,
                                         WallTime now) {
   const auto query = http::Query::parse(request.query);

@@ -152,7 +152,6 @@ http::RouteHandler playback_route(const ApiContext& context) {
         HEARTH_TRY_VALUE(home, home_of(values));
         HEARTH_TRY_VALUE(id, item_of(values.at("item")));
         HEARTH_TRY_VALUE(request, playback_request(exchange->request()));
-        // These are in the query, because earlier releases refuse an unknown member of the body.
         const auto query = http::Query::parse(exchange->request().query).value_or(http::Query{});
         HEARTH_TRY_VALUE(media_playlist, flag_in(query, "mediaPlaylist"));
         HEARTH_TRY_VALUE(same_origin, flag_in(query, "sameOrigin"));

@@ -205,7 +205,7 @@ class Transfer final : public std::enable_shared_from_this<Transfer> {
 
   /// Imported plays may have no time, and are then not in the history.
   void write_undated_plays() {
-    write_marks(View::most_played, [this] { write_later_data(); });
+    write_marks(View::most_played, [this] { write_ratings(); });
   }
 
   void write_marks(View view, const Done& done) {
@@ -217,21 +217,12 @@ class Transfer final : public std::enable_shared_from_this<Transfer> {
     read(view_id(view), write_once, done);
   }
 
-  /// An older home has neither ratings nor languages.
-  void write_later_data() {
-    const auto write_languages = [this] {
+  void write_ratings() {
+    write_marks(View::rated, [this] {
       library_.show(home_, view_id(View::films), unless_failed<Item>([this](const Item& films) {
                       write_queue(films.context.languages);
                     }));
-    };
-    const auto go_on = [this, self = shared_from_this(), write_languages](const auto& rated) {
-      if (!rated && rated.error().code == ErrorCode::home_outdated) {
-        write_queue({});
-      } else {
-        write_marks(View::rated, write_languages);
-      }
-    };
-    library_.browse(home_, {view_id(View::rated), {}, 1}, go_on);
+    });
   }
 
   void write_queue(const home::Languages& languages) {

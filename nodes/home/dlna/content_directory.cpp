@@ -227,15 +227,12 @@ void ContentDirectory::describe_sections(const JobPtr& job, const std::vector<Ob
     const auto& id = ids[place];
     const auto on_count = [this, job, ready, id, place, total = ids.size(),
                            title = title_of(id, homes)](const Result<Window>& children) {
-      // A home that is too old for a view still has the others.
-      const bool is_new = id.section().view > home::View::queue && !children &&
-                          children.error().code == ErrorCode::home_outdated;
-      if (!is_new && !job->survives(children)) {
+      if (!job->survives(children)) {
         return;
       }
       home::Item item;
       item.title = title;
-      item.context.child_count = is_new ? 0 : children.value().total;
+      item.context.child_count = children.value().total;
       (*ready)[{sort_text(item, job->sort), place}] = job->writer.object(id, item);
       if (ready->size() < total) {
         return;

@@ -84,8 +84,7 @@ class TreeSearch : public std::enable_shared_from_this<TreeSearch> {
     const auto on_window = [self = shared_from_this(), takes_all](const Result<Window>& window) {
       if (window) {
         takes_all ? self->take_all(window.value()) : self->examine(window.value());
-      } else if (!self->skip_unknown_id(window.error()) &&
-                 !self->skip_outdated_home(window.error())) {
+      } else if (!self->skip_unknown_id(window.error())) {
         self->reply_(window.error());
         return;
       }
@@ -157,21 +156,6 @@ class TreeSearch : public std::enable_shared_from_this<TreeSearch> {
       lists_.pop_front();
     }
     return skips;
-  }
-
-  /// A home that is too old to be searched does not fail the search of the others.
-  bool skip_outdated_home(const Error& error) {
-    if (error.code != ErrorCode::home_outdated) {
-      return false;
-    }
-    if (lists_.front().container.section().view > home::View::queue) {
-      lists_.pop_front();  // Such a home lists all its videos as films.
-      return true;
-    }
-    const auto outdated = lists_.front().container.home;
-    std::erase_if(lists_, [&](const List& each) { return each.container.home == outdated; });
-    std::erase_if(query_.containers, [&](const ObjectId& each) { return each.home == outdated; });
-    return !query_.containers.empty();
   }
 
   /// The part of the next list that belongs into the answer.

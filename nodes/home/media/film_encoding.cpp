@@ -40,7 +40,8 @@ bool carries_picture(home::RenditionFormat format, std::string_view codec) {
          (is_fragmented(format) && (codec == "hevc" || codec == "av1" || codec == "vp9"));
 }
 
-/// Phones store upright films on their side. An older home does not say whether this is one.
+/// Phones store upright films on their side. Until a film from an early release is read again,
+/// its entry does not say whether it is one.
 bool may_be_turned(const home::Item& item) {
   const auto& picture = item.details.picture;
   const auto& container = item.details.container;

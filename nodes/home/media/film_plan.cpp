@@ -154,7 +154,6 @@ class FilmPlanner {
       return "Few players decode this profile of H.264.";
     }
     // Browsers skip a copy's still picture or stall at it, in MPEG-TS and in fragmented MP4.
-    // This is not part of `obstacle_to_copy`, because older gateways still ask for such a copy.
     const auto obstacle = obstacle_to_copy(film_, rendition);
     if (obstacle.empty() && is_hls(rendition.format) &&
         details_.picture.key_frame_search_ms > copied_frame_ms_max) {
@@ -182,9 +181,7 @@ class FilmPlanner {
   void limit_sound(const home::SoundTrack& sound, home::Rendition& rendition) const {
     const auto aac = limits_of(device_, "aac", home::ItemKind::audio);
     const auto ac3 = limits_of(device_, "ac3", home::ItemKind::audio);
-    // An older home, which states no traits, makes no fragmented MP4.
-    const bool can_carry = !is_hls(rendition.format) || details_.picture.pixel_width != 0;
-    if (can_carry && stream_accepts({}, "ac3") && is_within(6, ac3.channels_max)) {
+    if (stream_accepts({}, "ac3") && is_within(6, ac3.channels_max)) {
       rendition.surround = home::Surround::ac3;
     } else if (aac.channels_max >= 6) {
       rendition.surround = home::Surround::aac;

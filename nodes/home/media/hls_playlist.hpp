@@ -30,7 +30,7 @@ using RenditionUrl = std::function<std::string(const home::Rendition&)>;
                                                const RenditionUrl& url_of);
 
 /// The ascending times at which `segment` and the next ones begin and end, in every playlist that
-/// may have listed it. The playlist of an older gateway may go on otherwise.
+/// may have listed it.
 [[nodiscard]] std::vector<std::uint64_t> hls_cuts_from(
     const home::Item& item, const home::Rendition& segment,
     std::span<const std::uint64_t> key_frames_ms);

@@ -48,7 +48,7 @@ std::string picture_codec_name(const home::Item& film, const Encoding& encoding)
     return fmt::format("avc1.6400{:02x}", encoded_level(encoding));
   }
   const auto& details = film.details;
-  // The name may come from somebody else's home. An older home states none.
+  // The name may come from somebody else's home.
   if (const auto& name = details.picture.codec_string;
       !name.empty() &&
       std::ranges::all_of(name, [](unsigned char c) { return c == '.' || std::isalnum(c) != 0; })) {

@@ -72,7 +72,7 @@ void start_exactly(MediaSource& source, const NodeId& home, const home::Item& it
     reply(rendition);
     return;
   }
-  // An older home would copy from wherever its seek lands.
+  // Without known key frames, a copy would begin wherever the seek lands.
   rendition.copies_video &= item.details.picture.key_frame_gap_ms != 0;
   find_true_start(source, home, item, rendition,
                   [rendition, done = std::move(reply)](std::uint64_t start_ms) mutable {

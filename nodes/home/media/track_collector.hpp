@@ -16,8 +16,7 @@ namespace hearth::media {
 
 /// TrackCollector lists what Play on an item queues, by the rules of play_rule.hpp: the files below
 /// a container, depth first; the series of an episode; the book of an audiobook's file; or the
-/// parts of a film. It only browses, so it also works with a home of an earlier release. Dropping
-/// the collector cancels its work.
+/// parts of a film. Dropping the collector cancels its work.
 class TrackCollector final : public std::enable_shared_from_this<TrackCollector> {
  public:
   /// With a `loop`, a home that is silent before the first batch soon counts as offline.

@@ -9,9 +9,9 @@
 #include "messages/home/views.hpp"
 #include "nodes/common/http/text.hpp"
 #include "nodes/home/subsonic/entities.hpp"
+#include "nodes/home/subsonic/list_reader.hpp"
 #include "nodes/home/subsonic/methods.hpp"
 #include "nodes/home/subsonic/music_folders.hpp"
-#include "nodes/home/subsonic/selection.hpp"
 
 #include <algorithm>
 #include <charconv>
@@ -114,7 +114,7 @@ void get_indexes(const CallPtr& call) {
             Call::IfMissing::empty_page);
 }
 
-/// An older home gives the view no version, and its answer is built each time.
+/// Without a `version`, the answer is built each time.
 void send_artists(const CallPtr& call, const ItemVersion& version) {
   constexpr std::size_t kept_answers_max = 8;
   const std::tuple key(call->caller().home, call->caller().user, call->format(), version);
@@ -227,46 +227,20 @@ void get_song(const CallPtr& call) {
   });
 }
 
-using Genres = std::shared_ptr<std::vector<home::Item>>;
-
-void send_genres(const CallPtr& call, const Genres& genres, std::map<ItemId, std::uint32_t> songs) {
-  auto list = call->list("genre");
-  for (const auto& genre : *genres) {
-    const auto told = genre.details.tag("tracktotal");
-    std::from_chars(told.data(), told.data() + told.size(), songs[genre.id]);
-    list.add(call->element()
-                 .number("songCount", songs[genre.id])
-                 .number("albumCount", genre.context.child_count)
-                 .content(genre.title));
-  }
-  call->succeed("genres", call->element().list(list));
-}
-
-/// An older home does not count the songs of a genre. A tag may name several genres.
-void count_songs_and_send(const CallPtr& call, const Genres& genres) {
-  const auto tag_of = [](const home::Item& track) { return home::caseless(track.details.genre); };
-  find_runs(call, tracks_by_genre(), tag_of, [call, genres](const std::vector<Run>& runs) {
-    std::map<ItemId, std::uint32_t> songs;
-    for (const auto& run : runs) {
-      for (const auto name : home::genres_in(run.key)) {
-        songs[home::group_id(home::Collection::genre, name)] += run.span.count;
-      }
-    }
-    send_genres(call, genres, std::move(songs));
-  });
-}
-
 void get_genres(const CallPtr& call) {
-  const auto genres = std::make_shared<std::vector<home::Item>>();
-  const auto add = [genres](const home::Item& genre) { genres->push_back(genre); };
+  const auto genres = std::make_shared<ElementList>(call->list("genre"));
+  const auto add = [call, genres](const home::Item& genre) {
+    const auto told = genre.details.tag("tracktotal");
+    std::uint32_t songs = 0;
+    std::from_chars(told.data(), told.data() + told.size(), songs);
+    genres->add(call->element()
+                    .number("songCount", songs)
+                    .number("albumCount", genre.context.child_count)
+                    .content(genre.title));
+  };
   const Listing all{home::view_id(home::View::genres), {}, {}, short_entries_max};
-  read_list(call, all, {Span{}}, add, [call, genres] {
-    if (!genres->empty() && genres->front().details.tag("tracktotal").empty()) {
-      count_songs_and_send(call, genres);
-    } else {
-      send_genres(call, genres, {});
-    }
-  });
+  read_list(call, all, {Span{}}, add,
+            [call, genres] { call->succeed("genres", call->element().list(*genres)); });
 }
 
 }  // namespace

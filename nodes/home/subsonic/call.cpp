@@ -107,8 +107,7 @@ void Call::ask(const home::LibraryQuestion& question, OnPage on_page, IfMissing 
     if (page != nullptr) {
       self->revision_ = page->revision;
       done(*page);
-    } else if (if_missing == IfMissing::empty_page &&
-               (is_missing(error.code) || error.code == ErrorCode::home_outdated)) {
+    } else if (if_missing == IfMissing::empty_page && is_missing(error.code)) {
       done({});
     } else {
       self->fail(error);

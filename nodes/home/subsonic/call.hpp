@@ -54,7 +54,7 @@ class Call final : public std::enable_shared_from_this<Call> {
  public:
   using OnPage = std::function<void(const home::ItemsPage&)>;
   using OnItem = std::function<void(const home::Item&)>;
-  /// What `ask` does when the item in question does not exist, or the home is too old for it.
+  /// What `ask` does when the item in question does not exist.
   enum class IfMissing : std::uint8_t { fail, empty_page };
 
   Call(std::shared_ptr<ServiceState> service, http::ExchangePtr exchange);

@@ -87,7 +87,6 @@ std::string cover_art_id(const home::Item& item) {
 }
 
 std::string download_path(const home::Item& file) {
-  // An older home names no album artist for the album as a whole.
   const auto& tagged = file.details.album_artist.empty() ? file.artist : file.details.album_artist;
   const auto& artist = file.context.album_artist.empty() ? tagged : file.context.album_artist;
   // File names are unique only within a folder, and an album may span several.

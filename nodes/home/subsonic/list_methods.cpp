@@ -13,7 +13,6 @@
 #include <algorithm>
 #include <array>
 #include <fmt/format.h>
-#include <map>
 #include <memory>
 #include <utility>
 
@@ -26,8 +25,6 @@ using home::view_id;
 
 /// The specification's limit for album and song lists.
 constexpr std::uint32_t list_size_max = 500;
-/// Of an older home, recent and frequent albums are derived from so many of the played tracks.
-constexpr std::uint32_t played_tracks_max = 10'000;
 
 /// ListAnswer collects an answer that consists of one list.
 class ListAnswer : public std::enable_shared_from_this<ListAnswer> {
@@ -46,30 +43,26 @@ class ListAnswer : public std::enable_shared_from_this<ListAnswer> {
         [self] { self->send(); });
   }
 
-  void send_matches(const Listing& listing, const Filter& filter, Span window) {
-    find_matches(call_, listing, filter, [self = shared_from_this(), listing, window](auto& spans) {
+  void send_years(const Listing& listing, YearRange years, Span window) {
+    find_years(call_, listing, years, [self = shared_from_this(), listing, window](auto& spans) {
       self->send_spans(listing, slice(spans, window));
     });
   }
 
   /// Audiobooks are drawn only from a genre or a music folder that the app has named.
-  void send_random(const Listing& listing, const Filter& filter, std::uint32_t count) {
+  void send_random(const Listing& listing, YearRange years, std::uint32_t count) {
     const auto self = shared_from_this();
-    const Draw draw{count, !filter.genre.empty() || !call_->music_folders().empty(),
-                    [self](const auto& items) { self->send_all(items); }};
-    find_matches(call_, listing, filter, [self, listing, draw](const auto& spans) {
+    const auto send_drawn = [self](const std::vector<home::Item>& items) {
+      for (const auto& item : items) {
+        self->add(item);
+      }
+      self->send();
+    };
+    const Draw draw{count, !listing.subject.is_zero() || !call_->music_folders().empty(),
+                    send_drawn};
+    find_years(call_, listing, years, [self, listing, draw](const auto& spans) {
       read_random(self->call_, listing, spans, draw);
     });
-  }
-
-  /// Skips the places that have no item.
-  void send_all(const std::vector<home::Item>& items) {
-    for (const auto& item : items) {
-      if (!item.id.is_zero()) {
-        add(item);
-      }
-    }
-    send();
   }
 
  private:
@@ -84,80 +77,6 @@ using ListAnswerPtr = std::shared_ptr<ListAnswer>;
 Span window_of(Parameters& parameters, std::string_view count_name) {
   return {parameters.number("offset", 0),
           std::min(parameters.number(count_name, 10), list_size_max)};
-}
-
-/// The sum of the marks of an album's tracks.
-struct AlbumPlays {
-  std::uint32_t count = 0;
-  std::int64_t last_at_ms = 0;
-};
-
-void send_ranked_albums(const ListAnswerPtr& answer, const std::map<ItemId, AlbumPlays>& plays,
-                        View view, Span window) {
-  std::vector<std::pair<ItemId, AlbumPlays>> ranked(plays.begin(), plays.end());
-  const auto rank = [view](const AlbumPlays& album) {
-    return std::pair{view == View::most_played ? album.count : 0, album.last_at_ms};
-  };
-  std::stable_sort(ranked.begin(), ranked.end(), [&rank](const auto& left, const auto& right) {
-    return rank(left.second) > rank(right.second);
-  });
-  ranked.erase(ranked.begin(),
-               ranked.begin() + std::min<std::ptrdiff_t>(window.offset, std::ssize(ranked)));
-  ranked.resize(std::min<std::size_t>(ranked.size(), window.count));
-  std::vector<home::LibraryQuestion> questions(ranked.size());
-  std::ranges::transform(ranked, questions.begin(),
-                         [](const auto& album) { return home::ShowItem{album.first}; });
-  const auto albums = std::make_shared<std::vector<home::Item>>(ranked.size());
-  const auto keep = [albums, ranked](std::size_t index, const home::ItemsPage& page) {
-    if (!page.items.empty()) {
-      auto& album = (*albums)[index] = page.items.front();
-      album.context.marks.play_count = ranked[index].second.count;
-      album.context.marks.played_at_ms = ranked[index].second.last_at_ms;
-    }
-  };
-  ask_each(answer->call(), std::move(questions), keep,
-           [answer, albums] { answer->send_all(*albums); });
-}
-
-void send_played_albums(const ListAnswerPtr& answer, View view, Span window) {
-  const auto plays = std::make_shared<std::map<ItemId, AlbumPlays>>();
-  const auto count = [plays](const home::Item& track) {
-    const auto& marks = track.context.marks;
-    if (!track.context.album.is_zero() && marks.play_count != 0) {
-      auto& album = (*plays)[track.context.album];
-      album = {album.count + marks.play_count, std::max(album.last_at_ms, marks.played_at_ms)};
-    }
-  };
-  read_list(answer->call(), {view_id(view)}, {{0, played_tracks_max}}, count,
-            [answer, plays, view, window] { send_ranked_albums(answer, *plays, view, window); });
-}
-
-void send_marked_albums(const ListAnswerPtr& answer, View view, Span window) {
-  const auto add = [answer, window](const home::Item& item) mutable {
-    if (item.collection != home::Collection::album) {
-      return;
-    }
-    if (window.offset != 0) {
-      --window.offset;
-    } else if (window.count != 0) {
-      --window.count;
-      answer->add(item);
-    }
-  };
-  read_list(answer->call(), {view_id(view), {}, {}, short_entries_max}, {Span{}}, add,
-            [answer] { answer->send(); });
-}
-
-/// An older home has no view `albums`, and they are then gathered from its view `items`.
-void send_personal_albums(const ListAnswerPtr& answer, View albums, View items, Span window) {
-  const auto gather = [answer, items, window] {
-    if (items == View::history || items == View::most_played) {
-      send_played_albums(answer, items, window);
-    } else {
-      send_marked_albums(answer, items, window);
-    }
-  };
-  answer->send_spans({.parent = view_id(albums), .without_view = gather}, {window});
 }
 
 void get_album_list(const ListAnswerPtr& answer) {
@@ -186,18 +105,17 @@ void get_album_list(const ListAnswerPtr& answer) {
     answer->send_spans({home::group_id(home::Collection::genre, genre)}, {window});
   } else if (type == "byyear") {
     const YearRange years{std::min(from_year, to_year), std::max(from_year, to_year)};
-    answer->send_matches({albums, {{home::SortField::date, from_year > to_year}}}, {{}, years},
-                         window);
+    answer->send_years({albums, {{home::SortField::date, from_year > to_year}}}, years, window);
   } else if (type == "random") {
     answer->send_random({albums}, {}, window.count);
   } else if (type == "recent") {
-    send_personal_albums(answer, View::played_albums, View::history, window);
+    answer->send_spans({view_id(View::played_albums)}, {window});
   } else if (type == "frequent") {
-    send_personal_albums(answer, View::most_played_albums, View::most_played, window);
+    answer->send_spans({view_id(View::most_played_albums)}, {window});
   } else if (type == "starred") {
-    send_personal_albums(answer, View::favourite_albums, View::favourites, window);
+    answer->send_spans({view_id(View::favourite_albums)}, {window});
   } else if (type == "highest") {
-    send_personal_albums(answer, View::rated_albums, View::rated, window);
+    answer->send_spans({view_id(View::rated_albums)}, {window});
   } else {
     answer->call()->fail(
         Failure{FailureCode::generic,
@@ -206,25 +124,36 @@ void get_album_list(const ListAnswerPtr& answer) {
   }
 }
 
+/// The tracks of the genre that the app has named, or else all tracks.
+Listing tracks_of_genre(Parameters& parameters) {
+  const auto genre = http::trimmed(parameters.text("genre"));
+  return {.parent = view_id(View::tracks),
+          .subject = genre.empty() ? ItemId{} : home::group_id(home::Collection::genre, genre)};
+}
+
 void get_random_songs(const CallPtr& call) {
   auto& parameters = call->parameters();
-  const Filter filter{
-      std::string(http::trimmed(parameters.text("genre"))),
-      {parameters.number("fromYear", 0), parameters.number("toYear", YearRange{}.last)}};
+  auto tracks = tracks_of_genre(parameters);
+  const YearRange years{parameters.number("fromYear", 0),
+                        parameters.number("toYear", YearRange{}.last)};
+  if (years != YearRange{}) {
+    tracks.sort = {{home::SortField::date}};
+  }
   const auto count = window_of(parameters, "size").count;
   if (call->check_parameters()) {
     std::make_shared<ListAnswer>(call, "randomSongs", "song", child_of)
-        ->send_random(tracks_for(filter), filter, count);
+        ->send_random(tracks, years, count);
   }
 }
 
 void get_songs_by_genre(const CallPtr& call) {
   call->parameters().require("genre");
-  const Filter filter{std::string(http::trimmed(call->parameters().text("genre")))};
+  auto tracks = tracks_of_genre(call->parameters());
+  tracks.sort = {{home::SortField::genre}, {home::SortField::date}};
   const auto window = window_of(call->parameters(), "count");
   if (call->check_parameters()) {
     std::make_shared<ListAnswer>(call, "songsByGenre", "song", child_of)
-        ->send_matches(tracks_for(filter), filter, window);
+        ->send_spans(tracks, {window});
   }
 }
 

@@ -44,11 +44,6 @@ void read_next(const std::shared_ptr<ListRead>& read, const std::string& cursor)
     return;
   }
   const auto on_page = [read](const home::ItemsPage& page) {
-    // No library with an item in it has this revision.
-    if (page.revision == 0 && page.items.empty() && read->listing.without_view) {
-      read->listing.without_view();
-      return;
-    }
     auto& span = read->remaining.back();
     const auto available = page.total - std::min(page.total, span.offset);
     if (std::min(span.count, available) > read->listing.entries_max) {

@@ -27,8 +27,6 @@ struct Listing {
   std::uint32_t entries_max = answer_entries_max;
   ItemId subject = {};  ///< As in `home::ListOptions`.
   std::uint32_t seed = 0;
-  /// If it is set, it is called instead of anything else when the home is too old for this view.
-  std::function<void()> without_view = {};
 };
 
 /// Consecutive positions in a list. By default, the whole list.

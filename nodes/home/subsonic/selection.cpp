@@ -1,9 +1,6 @@
 #include "nodes/home/subsonic/selection.hpp"
 
-#include "actors/library/entries/tag_values.hpp"
-#include "actors/library/names/text_folding.hpp"
 #include "messages/home/library_question.hpp"
-#include "messages/home/views.hpp"
 #include "messages/seal/random.hpp"
 
 #include <algorithm>
@@ -25,29 +22,45 @@ constexpr std::uint32_t sample_blocks_max = 100;
 /// In a library that is mostly audiobooks, the search for music ends after so many blocks.
 constexpr std::uint32_t tried_blocks_max = 2000;
 
+/// Where an item's year lies, seen from the wanted range.
+enum class Era : std::uint8_t { unknown, early, wanted, late };
+
+using Eras = std::map<std::uint32_t, Era>;
+
+Era era_of(const home::Item& item, YearRange years) {
+  if (item.details.year < years.first) {
+    return Era::early;
+  }
+  return item.details.year > years.last ? Era::late : Era::wanted;
+}
+
 struct Bisection {
   CallPtr call;
   Listing listing;
-  KeyOf key_of;
-  std::function<void(const std::vector<Run>&)> done;
-  std::map<std::uint32_t, std::string> keys = {};  ///< By position. It includes both ends.
+  YearRange years;
+  std::function<void(const Spans&)> done;
+  Eras eras = {};  ///< By position. It includes both ends.
 };
 
-std::vector<Run> runs_of(const std::map<std::uint32_t, std::string>& keys) {
-  std::vector<Run> runs;
-  for (const auto& [position, key] : keys) {
-    if (runs.empty() || runs.back().key != key) {
-      runs.push_back({key, {position, 0}});
+Spans wanted_spans(const Eras& eras) {
+  Spans spans;
+  auto previous = Era::unknown;
+  for (const auto& [position, era] : eras) {
+    if (era == Era::wanted) {
+      if (previous != Era::wanted) {
+        spans.push_back({position, 0});
+      }
+      spans.back().count = position + 1 - spans.back().offset;
     }
-    runs.back().span.count = position + 1 - runs.back().span.offset;
+    previous = era;
   }
-  return runs;
+  return spans;
 }
 
-/// What to read next between known positions whose keys differ.
-Spans probes_of(const std::map<std::uint32_t, std::string>& keys) {
+/// What to read next between known positions whose eras differ.
+Spans probes_of(const Eras& eras) {
   Spans probes;
-  for (auto left = keys.begin(), right = std::next(left); right != keys.end(); left = right++) {
+  for (auto left = eras.begin(), right = std::next(left); right != eras.end(); left = right++) {
     const auto gap = right->first - left->first - 1;
     if (gap != 0 && left->second != right->second) {
       probes.push_back(gap <= gap_read_max ? Span{left->first + 1, gap}
@@ -59,7 +72,7 @@ Spans probes_of(const std::map<std::uint32_t, std::string>& keys) {
 
 void probe(const std::shared_ptr<Bisection>& search, const Spans& probes) {
   if (probes.empty()) {
-    search->done(runs_of(search->keys));
+    search->done(wanted_spans(search->eras));
     return;
   }
   std::vector<home::LibraryQuestion> questions;
@@ -68,30 +81,13 @@ void probe(const std::shared_ptr<Bisection>& search, const Spans& probes) {
   }
   const auto note = [search, probes](std::size_t index, const home::ItemsPage& page) {
     auto position = probes[index].offset;
-    search->keys.try_emplace(position);  // The search must also end if the list has shrunk.
+    search->eras.try_emplace(position);  // The search must also end if the list has shrunk.
     for (const auto& item : page.items) {
-      search->keys[position++] = search->key_of(item);
+      search->eras[position++] = era_of(item, search->years);
     }
   };
   ask_each(search->call, std::move(questions), note,
-           [search] { probe(search, probes_of(search->keys)); });
-}
-
-/// The key begins with '+' if the item passes. The rest tells apart the stretches that do not.
-std::string match_key(const home::Item& item, const Filter& filter) {
-  const auto year = item.details.year;
-  const bool is_early = year < filter.years.first;
-  const bool is_late = year > filter.years.last;
-  const auto tag = filter.genre.empty() ? std::string() : home::caseless(item.details.genre);
-  const auto is_wanted = [&filter](std::string_view name) {
-    return home::caseless(name) == home::caseless(filter.genre);
-  };
-  const bool has_genre =
-      filter.genre.empty() || std::ranges::any_of(home::genres_in(tag), is_wanted);
-  if (!has_genre) {
-    return "-" + tag;
-  }
-  return (is_early ? "<" : (is_late ? ">" : "+")) + tag;
+           [search] { probe(search, probes_of(search->eras)); });
 }
 
 struct Sample {
@@ -140,50 +136,21 @@ void draw_blocks(const std::shared_ptr<Sample>& sample) {
 
 }  // namespace
 
-void find_runs(const CallPtr& call, Listing listing, KeyOf key_of,
-               std::function<void(const std::vector<Run>&)> done) {
-  const auto search = std::make_shared<Bisection>(
-      Bisection{call, std::move(listing), std::move(key_of), std::move(done)});
+void find_years(const CallPtr& call, Listing listing, YearRange years,
+                std::function<void(const Spans&)> done) {
+  const auto search =
+      std::make_shared<Bisection>(Bisection{call, std::move(listing), years, std::move(done)});
   const auto begin = [search](const home::ItemsPage& page) {
     if (page.items.empty() || page.total == 0) {
       search->done({});
       return;
     }
-    search->keys[0] = search->key_of(page.items.front());
+    search->eras[0] = era_of(page.items.front(), search->years);
     probe(search, {{page.total - 1, 1}});
   };
   call->ask(
       page_question(*call, search->listing, {0, 1}), begin,
       search->listing.subject.is_zero() ? Call::IfMissing::fail : Call::IfMissing::empty_page);
-}
-
-Listing tracks_by_genre() {
-  return {home::view_id(home::View::tracks), {{home::SortField::genre}, {home::SortField::date}}};
-}
-
-Listing tracks_for(const Filter& filter) {
-  Listing listing{home::view_id(home::View::tracks)};
-  if (!filter.genre.empty()) {
-    listing.subject = home::group_id(home::Collection::genre, filter.genre);
-    listing.sort = tracks_by_genre().sort;
-  } else if (filter.years != YearRange{}) {
-    listing.sort = {{home::SortField::date}};
-  }
-  return listing;
-}
-
-void find_matches(const CallPtr& call, Listing listing, const Filter& filter,
-                  std::function<void(const Spans&)> done) {
-  const auto key_of = [filter](const home::Item& item) { return match_key(item, filter); };
-  find_runs(call, std::move(listing), key_of, [found = std::move(done)](const auto& runs) {
-    Spans spans;
-    for (const auto& run : runs) {
-      if (run.key.starts_with('+')) {
-        spans.push_back(run.span);
-      }
-    }
-    found(spans);
-  });
 }
 
 void read_random(const CallPtr& call, const Listing& listing, const Spans& spans, Draw draw) {

@@ -1,7 +1,6 @@
 #include "nodes/home/visit/folder_choice.hpp"
 
 #include "messages/base/result.hpp"
-#include "messages/home/views.hpp"
 #include "nodes/home/media/reply_deadline.hpp"
 
 #include <algorithm>
@@ -35,9 +34,8 @@ class FolderCheck : public std::enable_shared_from_this<FolderCheck> {
       reply_(found.error());
       return;
     }
-    unfinished_ = 2 * choice_.folders.size();
+    unfinished_ = choice_.folders.size();
     for (std::size_t i = 0; i < choice_.folders.size(); ++i) {
-      check_version(choice_.homes[i]);
       climb(i, choice_.folders[i].id, 0);
     }
   }
@@ -60,27 +58,6 @@ class FolderCheck : public std::enable_shared_from_this<FolderCheck> {
       return Error{ErrorCode::home_offline, "no home of this visit is online: see `hearth homes`"};
     }
     return {};
-  }
-
-  /// A home without views can neither fill a TV's menus nor keep to the chosen folders.
-  void check_version(const client::HomeView& chosen) {
-    if (!chosen.online) {
-      finish_one();
-      return;
-    }
-    const auto judge = [self = shared_from_this(), name = chosen.name](const auto& view) {
-      if (view || view.error().code != ErrorCode::home_outdated) {
-        self->finish_one();
-        return;
-      }
-      self->fail(
-          {ErrorCode::home_outdated,
-           fmt::format(
-               "{} is too old for a visit: update Hearth there, or name folders of another home",
-               name)});
-    };
-    source_.show(chosen.home, home::view_id(home::View::queue),
-                 media::with_deadline<home::Item>(loop_, judge));
   }
 
   void finish_one() {

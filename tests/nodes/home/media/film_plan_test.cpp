@@ -158,7 +158,7 @@ TEST(FilmPlan, HlsEncodesWhatItCannotCutOrABrowserCannotShow) {
   }
 }
 
-TEST(FilmPlan, TheSegmentsThatAnOlderGatewayAsksForAreEncoded) {
+TEST(FilmPlan, ASegmentIsEncodedIfItsStreamsCannotBeCopied) {
   const auto film = disc_rip({spoken("eng", "ac3", true)});
   const auto encoding = encoding_of(
       film,
