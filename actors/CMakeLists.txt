@@ -61,7 +61,7 @@ hearth_layer(machines FOLDER actors
     library/indexes/playlist_files.cpp library/indexes/scope_index.cpp
     library/indexes/search_index.cpp library/indexes/search_rank.cpp library/indexes/sorted_list.cpp
     library/indexes/time_zones.cpp library/indexes/untagged_tracks.cpp
-    library/lists/card_files.cpp library/lists/catalogue_index.cpp library/lists/container_files.cpp
+    library/lists/catalogue_index.cpp library/lists/container_files.cpp
     library/lists/film_context.cpp library/lists/film_filter.cpp library/lists/film_lists.cpp
     library/links/linked_playlists.cpp library/lists/selected_lists.cpp
     library/lists/music_filter.cpp
@@ -180,7 +180,7 @@ hearth_layer(machines FOLDER actors
     library/indexes/playlist_files.hpp library/indexes/scope_index.hpp
     library/indexes/search_index.hpp library/indexes/search_rank.hpp library/indexes/sorted_list.hpp
     library/indexes/time_zones.hpp library/indexes/untagged_tracks.hpp
-    library/lists/card_files.hpp library/lists/catalogue_index.hpp library/lists/container_files.hpp
+    library/lists/catalogue_index.hpp library/lists/container_files.hpp
     library/lists/film_context.hpp library/lists/film_filter.hpp library/lists/film_lists.hpp
     library/links/linked_playlists.hpp library/lists/selected_lists.hpp library/names/named_ids.hpp
     library/lists/music_filter.hpp

@@ -31,8 +31,6 @@ struct AccessCaller {
   GrantId grant = {};       ///< The login, link or other credential presented. Zero if none.
   std::string person = {};  ///< The family member who holds `grant`. Empty: the account's owner.
   Rights rights = {};
-  /// False for an old gateway that cannot show a film's files as one item.
-  bool knows_cards = true;
   GrantId tv = {};  ///< The grant of the calling household TV, or else zero.
 
   /// Returns the caller who holds `held`, which is a verified grant or `local_token()`.

@@ -343,7 +343,7 @@ void ClientMachine::try_question(Waiting& waiting, Instant now, ClientEffects& e
   if (session == nullptr || !session->up()) {
     return;
   }
-  if ((features_for(waiting.question.question) & ~session->features()) != 0) {
+  if (!is_understood(waiting.question.question, *session)) {
     const auto code = ErrorCode::home_outdated;
     answer(id, Error{code, std::string(explanation_of(code))}, effects);
     return;
@@ -364,7 +364,7 @@ void ClientMachine::try_question(Waiting& waiting, Instant now, ClientEffects& e
   effects.asks.push_back(
       {waiting.token, session->home(), std::min(try_budget, std::max(left, Millis{1})),
        link::TrafficClass::bulk,
-       pack_question(header_to(session->home(), "home"), waiting.question.question, *session)});
+       pack_question(header_to(session->home(), "home"), waiting.question.question)});
 }
 
 void ClientMachine::on_home_answer(const Answered& input, Instant now, ClientEffects& effects) {

@@ -109,7 +109,6 @@ struct HomeAddresses {
   home::AddressesShown shown;
   seal::DataKey key;                        ///< Opens the home's door while this session lasts.
   std::chrono::microseconds round_trip{0};  ///< Of this question, through the super-peer.
-  bool is_outdated = false;                 ///< The home's version has no direct paths.
   bool is_lan_session = false;              ///< The session itself bypasses the super-peers.
 };
 

@@ -1,7 +1,6 @@
 #include "actors/client/home_questions.hpp"
 
 #include "messages/envelope/codec.hpp"
-#include "messages/home/trust_messages.hpp"
 
 #include <utility>
 
@@ -15,23 +14,16 @@ Result<Answer> answer_as(const Envelope& envelope) {
   return message ? Result<Answer>(std::move(message.value())) : Result<Answer>(message.error());
 }
 
-bool has_direct_paths(const HomeSession& session) {
-  return (session.features() & link::feature_direct) != 0;
-}
-
 Result<Answer> read_addresses(const Envelope& envelope, const HomeSession* session,
                               std::chrono::microseconds round_trip) {
   if (session == nullptr) {
     return Error{ErrorCode::home_unknown, "no such home in this account"};
   }
-  if (unpack<home::HomeDescribed>(envelope)) {
-    return Answer{HomeAddresses{{}, {}, round_trip, true}};
-  }
   auto shown = unpack<home::AddressesShown>(envelope);
   if (!shown) {
     return shown.error();
   }
-  return Answer{HomeAddresses{std::move(shown.value()), session->direct_key(), round_trip, false,
+  return Answer{HomeAddresses{std::move(shown.value()), session->direct_key(), round_trip,
                               session->is_in_lan()}};
 }
 
@@ -50,29 +42,15 @@ const NodeId& home_of(const Question& question) {
   return std::get<PlanStream>(question).home;
 }
 
-std::uint64_t features_for(const Question& question) {
-  if (std::holds_alternative<AskAddresses>(question)) {
-    return 0;
-  }
-  if (const auto* object = std::get_if<AskObject>(&question)) {
-    return link::feature_small | (home::needs_films(object->request) ? link::feature_films : 0);
-  }
+bool is_understood(const Question& question, const HomeSession& session) {
   const auto* ask = std::get_if<AskHome>(&question);
-  if (ask == nullptr) {
-    const auto& request = std::get<PlanStream>(question).request;
-    if (home::needs_films(request)) {
-      return link::feature_films;
-    }
-    return home::needs_views(request) ? link::feature_views : 0;
-  }
-  return home::feature_needed(*ask->question);
+  return !session.is_outdated() &&
+         (ask == nullptr || !home::has_field_that_does_not_travel(*ask->question));
 }
 
-Envelope pack_question(const Header& header, const Question& question, const HomeSession& session) {
+Envelope pack_question(const Header& header, const Question& question) {
   if (std::holds_alternative<AskAddresses>(question)) {
-    // A home without direct paths gets `DescribeHome`, which still measures the round trip.
-    return has_direct_paths(session) ? pack(header, home::ShowAddresses{})
-                                     : pack(header, home::DescribeHome{});
+    return pack(header, home::ShowAddresses{});
   }
   if (const auto* object = std::get_if<AskObject>(&question)) {
     return pack(header, home::FetchObject{object->request});

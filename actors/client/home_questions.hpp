@@ -10,11 +10,10 @@ namespace hearth::client {
 
 [[nodiscard]] const NodeId& home_of(const Question& question);
 
-/// Returns the `link::feature_*` bits without which a home does not understand `question`.
-[[nodiscard]] std::uint64_t features_for(const Question& question);
+/// Whether the home at the other end of `session` would read `question` as it is meant.
+[[nodiscard]] bool is_understood(const Question& question, const HomeSession& session);
 
-[[nodiscard]] Envelope pack_question(const Header& header, const Question& question,
-                                     const HomeSession& session);
+[[nodiscard]] Envelope pack_question(const Header& header, const Question& question);
 
 /// Unpacks the kind of answer that `asked` calls for. `session` is null if the client forgot the
 /// home. Errors: `message_malformed`, `home_unknown`.

@@ -432,8 +432,7 @@ std::vector<link::DataPlace> HomeSession::parking_places(const SuperPeersUp& sup
   }
   for (const auto* super_peer : for_streams(super_peers, nodes)) {
     const auto* listed = nodes.find(super_peer->node);
-    if (listed != nullptr && (super_peer->features & link::feature_parking) != 0 &&
-        !health_.is_avoided(super_peer->node)) {
+    if (listed != nullptr && !health_.is_avoided(super_peer->node)) {
       places.push_back({listed->data, seal::data_key(super_peer->exported)});
     }
   }

@@ -67,17 +67,15 @@ class HomeSession {
   [[nodiscard]] bool is_cut_off() const {
     return up() && !is_in_lan() && health_.is_silent(peer_via_);
   }
-  /// What the home announced. Zero while the session is down.
-  [[nodiscard]] std::uint64_t features() const { return peer_ ? peer_->features : 0; }
+  /// Whether the session is up, with a home that lacks some of `link::feature_floor`.
+  [[nodiscard]] bool is_outdated() const { return peer_ && link::is_outdated(peer_->features); }
   /// The key of direct connections to the home. Zero while the session is down.
   [[nodiscard]] seal::DataKey direct_key() const {
     return peer_ ? seal::data_key(peer_->exported) : seal::DataKey{};
   }
   /// Whether small objects may travel on the session. They are not billed, so they stop where a
   /// stream would be refused for its quota.
-  [[nodiscard]] bool carries_objects() const {
-    return (features() & link::feature_small) != 0 && !is_over_quota_;
-  }
+  [[nodiscard]] bool carries_objects() const { return up() && !is_over_quota_; }
   /// Why it is not, as a directory or super-peer has said last; `none`: nobody has.
   [[nodiscard]] ErrorCode refusal() const { return refusal_; }
   /// False: the directory knows of no super-peer where the home could be met.

@@ -37,7 +37,6 @@ enum class PathReason : std::uint8_t {
   port_mapped,
   no_server,
   // The values below say why streams are relayed.
-  home_outdated,
   turned_off,
   turned_off_here,
   cannot_listen,

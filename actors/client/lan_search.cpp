@@ -51,7 +51,7 @@ void LanSearch::listed(const HomeSession& session, const home::AddressesShown& s
   const auto near = ranges::find_if(shown.addresses, [this](const home::DirectAddress& each) {
     return each.kind == home::PathKind::lan && may_dial(each, subnets_);
   });
-  if (near == shown.addresses.end() || (session.features() & link::feature_lan) == 0) {
+  if (near == shown.addresses.end()) {
     return;
   }
   auto& place = places_[session.home()];

@@ -199,7 +199,7 @@ link::DataPlace PathChoice::place_of(const Candidate& candidate) const {
 
 void PathChoice::route(StreamPlan& plan, Instant now) {
   used(now);
-  if (!is_allowed_ || !has_answered_ || home_.is_outdated || plan.route.direct) {
+  if (!is_allowed_ || !has_answered_ || plan.route.direct) {
     return;
   }
   // The stream belongs to a new session, whose key the home's listener for direct connections
@@ -297,9 +297,6 @@ std::optional<PathView> PathChoice::view(Instant now) const {
 PathReason PathChoice::why_relayed() const {
   if (!is_allowed_) {
     return PathReason::turned_off_here;
-  }
-  if (home_.is_outdated) {
-    return PathReason::home_outdated;
   }
   for (const auto& each : candidates_) {
     if (each.trouble != PathReason::unreachable) {

@@ -39,7 +39,7 @@ class PathChoice {
   /// The home's addresses are fetched and probed this often, until it is unused for `use_lasts`.
   static constexpr Millis ask_period{10'000};
   static constexpr Millis use_lasts{30'000};
-  /// The period of address requests to a home that has direct paths off, or is too old for them.
+  /// The period of address requests to a home that has direct paths off.
   static constexpr Millis ask_period_off{60'000};
   static constexpr Millis ask_again_after{2000};
   /// How long the client remembers a probe's result, a measured rate, and a slow or broken path.

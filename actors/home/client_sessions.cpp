@@ -30,12 +30,6 @@ bool ClientSessions::has(const NodeId& client) const {
                      [&](const auto& entry) { return entry.second.peer.node == client; });
 }
 
-bool ClientSessions::lacks(const NodeId& client, std::uint64_t feature) const {
-  return std::ranges::any_of(sessions_, [&](const auto& entry) {
-    return entry.second.peer.node == client && (entry.second.peer.features & feature) == 0;
-  });
-}
-
 std::vector<PeerInfo> ClientSessions::all() const {
   return sessions_ | ranges::views::values | ranges::views::transform(&Session::peer) |
          ranges::to<std::vector>();

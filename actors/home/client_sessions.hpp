@@ -24,8 +24,6 @@ class ClientSessions {
   std::optional<NodeId> remove(std::uint64_t session);
 
   [[nodiscard]] bool has(const NodeId& client) const;
-  /// Whether the client runs a version that announces no `feature`.
-  [[nodiscard]] bool lacks(const NodeId& client, std::uint64_t feature) const;
   [[nodiscard]] std::vector<PeerInfo> all() const;
 
   struct Opened {

@@ -96,7 +96,6 @@ LibraryCaller HomeMachine::library_caller(const AccessCaller& caller, Instant no
           .account = caller.personal_account(),
           .now = clock_.now(),
           .family = family_of(caller, access_),
-          .knows_cards = caller.knows_cards,
           .family_scopes = family_scopes(),
           .tv = caller.tv};
 }

@@ -13,7 +13,6 @@
 #include "messages/base/result.hpp"
 #include "messages/envelope/codec.hpp"
 #include "messages/home/library_question.hpp"
-#include "messages/link/features.hpp"
 #include "messages/relay/relay_messages.hpp"
 #include "messages/seal/random.hpp"
 #include "messages/seal/ticket.hpp"
@@ -338,7 +337,7 @@ AccessContext HomeMachine::access_context(Instant now) const {
 }
 
 AccessCaller HomeMachine::caller_of(const NodeId& client) const {
-  AccessCaller who{.device = client, .knows_cards = !sessions_.lacks(client, link::feature_cards)};
+  AccessCaller who{.device = client};
   if (trust_.find(client) != nullptr) {
     who.rights = {UserKind::owner};
   } else if (const auto guest = trust_.find_guest(client)) {
@@ -434,7 +433,7 @@ Result<LibraryAnswer> HomeMachine::answer_caller(const AccessCaller& caller,
   if (const auto id = sole_id(question);
       caller.rights.is_owner() && asker.scope.is_all() && access_.is_link(id)) {
     HEARTH_TRY_VALUE(link, access_.holding(id, access_context(now)));
-    HEARTH_TRY_VALUE(linked, library_->open_link(link, caller.knows_cards, family_scopes()));
+    HEARTH_TRY_VALUE(linked, library_->open_link(link, family_scopes()));
     const PlaceGuard guard{library_->store(), withheld_by(link)};
     return guard.describe(question, library_answer(linked.answer(question)));
   }
@@ -458,16 +457,14 @@ FoundStream HomeMachine::locate(const Result<AccessCaller>& caller, const Stream
   }
   const auto scope = scope_of(caller.value(), now);
   const auto id = sole_id(request.within);
-  const bool knows_cards = caller.value().knows_cards;
   if (!caller.value().rights.is_owner() || !scope.is_all() || !access_.is_link(id)) {
-    return guard_for(caller.value(), now)
-        .admit(request, library_->find(request, scope, knows_cards));
+    return guard_for(caller.value(), now).admit(request, library_->find(request, scope));
   }
   const auto link = access_.holding(id, access_context(now));
   if (!link) {
     return refusal(link.error());
   }
-  const auto linked = library_->open_link(link.value(), knows_cards, family_scopes());
+  const auto linked = library_->open_link(link.value(), family_scopes());
   if (!linked) {
     return refusal(linked.error());
   }

@@ -239,8 +239,7 @@ LinkedItem LibraryMachine::linked(const ItemId& root) const {
   return {index_, view_for_links(), root};
 }
 
-Result<LinkedItem> LibraryMachine::open_link(const Grant& link, bool knows_cards,
-                                             const FamilyScopes& family) const {
+Result<LinkedItem> LibraryMachine::open_link(const Grant& link, const FamilyScopes& family) const {
   auto view = view_for_links(family);
   const auto files = files_of_link(link, index_.items(view));
   if (files.is_another_item || std::ranges::count(scan_.unsettled_folders(), link.item) != 0) {
@@ -249,8 +248,7 @@ Result<LinkedItem> LibraryMachine::open_link(const Grant& link, bool knows_cards
   if (!files.withheld.empty()) {
     const auto known =
         LinkUpdates{index_.items(view), personal_.known(), link_salt_}.followed(link, nullptr);
-    auto narrowed = view.of_account({}, scope_of_given(files, view.store()));
-    narrowed.set_knows_cards(knows_cards);
+    const auto narrowed = view.of_account({}, scope_of_given(files, view.store()));
     return LinkedItem(index_, narrowed,
                       linked_group(known, files.given.front(), index_.items(narrowed)), false,
                       link.item);
@@ -259,7 +257,7 @@ Result<LinkedItem> LibraryMachine::open_link(const Grant& link, bool knows_cards
   const auto file = view.store().find(link.item);
   const bool is_one_file =
       file != no_slot && view.store().at(file).is_media() && !link.has_all_parts;
-  view.set_knows_cards(knows_cards && !is_one_file);
+  view.set_knows_cards(!is_one_file);
   if (file == no_slot || !view.store().at(file).is_folder()) {
     view.set_approved(approval_of(link, index_.items(view)));
   }

@@ -116,7 +116,7 @@ class LibraryMachine {
   /// The owner's item `root` as the holder of a link to it sees it. Valid until the next change.
   [[nodiscard]] LinkedItem linked(const ItemId& root) const;
   /// Likewise for a stored link. Error: `item_gone` if its id has come to name something else.
-  [[nodiscard]] Result<LinkedItem> open_link(const Grant& link, bool knows_cards = true,
+  [[nodiscard]] Result<LinkedItem> open_link(const Grant& link,
                                              const FamilyScopes& family = {}) const;
   /// See `LinkUpdates`. `work` then has those files read again whose proof the link lacks.
   [[nodiscard]] Grant updated(const Grant& link, bool is_approved, Arrivals* arrivals = nullptr);

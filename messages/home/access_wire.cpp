@@ -1,7 +1,5 @@
 #include "messages/home/access_wire.hpp"
 
-#include "messages/link/features.hpp"
-
 #include <utility>
 
 namespace hearth::home {
@@ -225,23 +223,6 @@ Result<AccessQuestion> from_wire(const ManageAccess& wire) {
     question.app = wire.grant;
   }
   return question;
-}
-
-std::uint64_t feature_needed(const AccessQuestion& question) {
-  if (question.is<ErasePerson>()) {
-    return link::feature_erase;
-  }
-  if (question.is<ConfirmLink>()) {
-    return link::feature_heirs;
-  }
-  if (question.is<AmendLink>()) {
-    return link::feature_films;
-  }
-  // A home without persons would skip these fields, and make a person's login the owner's.
-  const auto wire = to_wire(question);
-  const bool needs_persons =
-      wire.grant_kind == GrantKind::person || !wire.person.empty() || wire.with_created;
-  return needs_persons ? link::feature_persons : link::feature_access;
 }
 
 }  // namespace hearth::home

@@ -36,12 +36,7 @@ using LibraryAnswer = std::variant<ItemsPage, ScanShown, FolderFound, AccessShow
 /// Errors: `message_malformed`, and those of `from_wire`.
 [[nodiscard]] Result<LibraryQuestion> unpack_question(MessageKind kind, const Envelope& envelope);
 
-/// The `link::feature_*` that a home must announce to understand the question, or zero. Another
-/// home would skip the fields that it does not know, and answer a different question.
-[[nodiscard]] std::uint64_t feature_needed(const LibraryQuestion& question);
-/// Whether the request needs `link::feature_views`.
-[[nodiscard]] bool needs_views(const StreamRequest& request);
-/// Whether it needs `link::feature_films`, which came with further renditions.
-[[nodiscard]] bool needs_films(const StreamRequest& request);
+/// Whether `pack_question` would drop a field, so that the home would answer a different question.
+[[nodiscard]] bool has_field_that_does_not_travel(const LibraryQuestion& question);
 
 }  // namespace hearth::home

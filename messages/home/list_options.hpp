@@ -39,7 +39,7 @@ struct FilmFilter {
   bool is_unwatched = false;
   std::string genre = {};
   std::string collection = {};
-  /// The `stable_hash` of an actor's or director's name. Homes up to 0.5 ignore this and the rest.
+  /// The `stable_hash` of an actor's or director's name.
   std::uint64_t person = 0;
   /// The sort name begins with the first, is not before the second, and is before the third. These
   /// three narrow any list.
@@ -56,12 +56,11 @@ struct ListOptions {
   std::uint32_t offset = 0;        ///< Items to skip. Only without a cursor.
   std::vector<SortKey> sort = {};  ///< Empty: the order of the list itself.
   bool counts = false;             ///< Whether `ItemsPage::total` is wanted.
-  /// Playlists and the favourites also list their missing files. An older home ignores this.
+  /// Playlists and the favourites also list their missing files.
   bool with_missing = false;
   /// Every personal list has its missing items, and `ItemContext::file_name` is a path.
   bool for_export = false;
   /// A search without `sort` gives its best matches first, and forgives a typo if nothing matches.
-  /// An older home ignores this.
   bool ranks = false;
   /// What the view is about: the model of a `mix`, the item whose `top` songs or `extras` are
   /// wanted, or the genre of `tracks` and `songs`. Zero: the whole library.
@@ -71,12 +70,11 @@ struct ListOptions {
   bool only_photo_folders = false;  ///< The view `photos` lists the folders that have any.
   std::uint32_t seed = 0;           ///< Each one draws another `mix`.
   /// `within` only filters the list: its albums have the ids that they have in the caller's whole
-  /// scope. An older home ignores this, and has no ids that depend on the scope.
+  /// scope.
   bool only_filters = false;
-  FilmFilter filter = {};  ///< An older home ignores this: see `FilmContext::has_filter`.
-  bool shuffles = false;   ///< The order is drawn from `seed`. An older home ignores this.
-  /// The view `resume` is that of the start screen: see `open_continue_list`. A home up to 0.6
-  /// ignores this and the rest.
+  FilmFilter filter = {};  ///< See `FilmContext::has_filter`.
+  bool shuffles = false;   ///< The order is drawn from `seed`.
+  /// The view `resume` is that of the start screen: see `open_continue_list`.
   bool continues = false;
   bool lists_history = false;  ///< The answer is a page of `ItemsPage::history`.
   ItemId history_of = {};      ///< Only the steps of this item. Zero: all.
@@ -86,7 +84,7 @@ struct ListOptions {
 };
 
 /// The value of `like` on the wire and in the JSON API. The two flags take the form of ids of
-/// views, which older homes ignore.
+/// views.
 [[nodiscard]] inline ItemId like_of(const ListOptions& options) {
   if (options.only_music) {
     return view_id(View::songs);

@@ -2,7 +2,6 @@
 
 #include "messages/envelope/codec.hpp"
 #include "messages/home/personal_changed.hpp"
-#include "messages/link/features.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -202,30 +201,6 @@ PersonalCommand wire_command(const ChangePersonal& wire) {
   return ImportNfoMarks{wire.is_preview};
 }
 
-/// The feature that came with the command itself, whatever its fields say.
-template <class Command>
-constexpr std::uint64_t personal_feature() {
-  if constexpr (OneOf<Command, ForgetHistory>) {
-    return link::feature_forgetting;
-  } else if constexpr (OneOf<Command, UndoChange>) {
-    return link::feature_history;
-  } else if constexpr (OneOf<Command, RestoreProgress, HideSeries, UnhideSeries>) {
-    return link::feature_heirs;
-  } else if constexpr (OneOf<Command, ImportNfoMarks>) {
-    return link::feature_playlists;
-  } else if constexpr (OneOf<Command, SetRating, SetWatched, SetUnwatched, SetLanguages>) {
-    return link::feature_films;
-  } else if constexpr (OneOf<Command, ImportMarks, ImportPlaylist, ImportQueue>) {
-    return link::feature_persons;
-  } else {
-    static_assert(
-        OneOf<Command, AddFavourite, RemoveFavourite, CountPlay, SetPosition, CreatePlaylist,
-              EditPlaylist, ReplaceEntries, AppendEntries, DeletePlaylist, SaveQueue>,
-        "a new command needs a feature");
-    return link::feature_views;
-  }
-}
-
 }  // namespace
 
 ChangePersonal to_wire(const PersonalChange& change) {
@@ -272,15 +247,6 @@ Result<PersonalChanged> decode_record(BytesView bytes) {
       .succession = std::move(record.succession),
       .noted = std::move(record.noted),
       .forgotten = std::move(record.change.forgotten)};
-}
-
-std::uint64_t feature_needed(const PersonalChange& change) {
-  const bool has_edit = change.edit() != nullptr && *change.edit() != PlaylistEdit{};
-  const auto own = std::visit(
-      []<class Command>(const Command&) { return personal_feature<Command>(); }, change.command);
-  // Edits, previews and imports for another person came with `feature_playlists`.
-  const bool has_later_field = has_edit || change.is_preview() || !change.person.empty();
-  return has_later_field && own < link::feature_playlists ? link::feature_playlists : own;
 }
 
 }  // namespace hearth::home

@@ -84,7 +84,5 @@ struct PersonalRecord {
 [[nodiscard]] ChangePersonal to_wire(const PersonalChange& change);
 /// It ignores the fields that the action does not use.
 [[nodiscard]] PersonalChange from_wire(const ChangePersonal& wire);
-/// The `link::feature_*` without which a home would refuse the change, or take it for another.
-[[nodiscard]] std::uint64_t feature_needed(const PersonalChange& change);
 
 }  // namespace hearth::home

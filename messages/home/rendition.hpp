@@ -42,7 +42,7 @@ struct Rendition {
   std::uint64_t length_ms = 0;  ///< Zero: to the end.
   bool copies_video = false;    ///< Remux the video instead of encoding it.
   bool copies_audio = false;
-  /// The caller would rather wait than get music of `size_unknown`. An older home ignores this.
+  /// The caller would rather wait than get music of `size_unknown`.
   bool needs_length = false;
   /// An index into `ItemDetails::sounds`. Unset: the default track.
   std::optional<std::uint32_t> sound = {};
@@ -54,10 +54,9 @@ struct Rendition {
   /// and it must then end at such a time too, or with the film.
   bool starts_at_key_frame = false;
   bool has_other_languages = false;  ///< In `mpegts`, more sound tracks follow the chosen one.
-  /// Music is converted to `sample_rate_hz` itself, if its format has that rate. An older home
-  /// ignores this.
+  /// Music is converted to `sample_rate_hz` itself, if its format has that rate.
   bool has_exact_rate = false;
-  /// Nobody is listening yet, so its conversion gives way to others. An older home ignores this.
+  /// Nobody is listening yet, so its conversion gives way to others.
   bool is_background = false;
   friend bool operator==(const Rendition&, const Rendition&) = default;
 };

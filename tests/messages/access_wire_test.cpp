@@ -1,7 +1,6 @@
 #include "messages/home/access_wire.hpp"
 
 #include "messages/home/library_question.hpp"
-#include "messages/link/features.hpp"
 #include "messages/link/frame.hpp"
 #include "tests/support/drawn_fields.hpp"
 
@@ -146,21 +145,6 @@ TEST(AccessWire, AQuestionKeepsEveryFieldThatItsActionReadsAndNoOther) {
     if (question) {
       ASSERT_EQ(to_wire(question.value()), without_strays(wire)) << seed;
     }
-  }
-}
-
-TEST(AccessWire, AHomeThatWouldMisreadAQuestionIsNotAsked) {
-  const std::vector<std::pair<AccessCommand, std::uint64_t>> needs{
-      {CreateInvitation{}, link::feature_access},
-      {CreateInvitation{{"Ben"}}, link::feature_persons},
-      {ApproveCode{"ABCDEF", {"Ben"}}, link::feature_persons},
-      {ListGrants{GrantKind::person}, link::feature_persons},
-      {RevokeGrant{.with_created = true}, link::feature_persons},
-      {AmendLink{}, link::feature_films},
-      {ErasePerson{"Ben"}, link::feature_erase},
-      {ConfirmLink{}, link::feature_heirs}};
-  for (const auto& [command, feature] : needs) {
-    EXPECT_EQ(feature_needed(AccessQuestion{command}), feature) << command.index();
   }
 }
 

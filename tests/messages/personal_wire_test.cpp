@@ -3,7 +3,6 @@
 #include "messages/envelope/codec.hpp"
 #include "messages/home/library_question.hpp"
 #include "messages/home/personal_changed.hpp"
-#include "messages/link/features.hpp"
 #include "messages/link/frame.hpp"
 #include "tests/support/drawn_fields.hpp"
 
@@ -150,27 +149,11 @@ ChangePersonal without_strays(const ChangePersonal& wire) {
   return kept;
 }
 
-/// As a gateway of release 0.6 decides it.
-std::uint64_t earlier_feature(const ChangePersonal& wire) {
-  if (wire.action >= hide_series || (wire.action == set_unwatched && !wire.imported.empty())) {
-    return link::feature_heirs;
-  }
-  if (wire.action >= import_watched || wire.edit != PlaylistEdit{} || !wire.person.empty() ||
-      wire.is_preview) {
-    return link::feature_playlists;
-  }
-  if (wire.action >= set_rating) {
-    return link::feature_films;
-  }
-  return wire.action >= import_marks ? link::feature_persons : link::feature_views;
-}
-
 TEST(PersonalWire, AChangeKeepsEveryFieldThatItsActionReadsAndNoOther) {
   for (unsigned seed = 0; seed < 4000; ++seed) {
     DrawnFields draw(seed);
     const auto wire = draw_personal_wire(draw);
     ASSERT_EQ(to_wire(from_wire(wire)), without_strays(wire)) << seed;
-    ASSERT_EQ(feature_needed(from_wire(wire)), earlier_feature(without_strays(wire))) << seed;
   }
 }
 

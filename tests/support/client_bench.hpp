@@ -70,17 +70,21 @@ class ClientBench : public ::testing::Test {
       orders.push_back(std::move(order));
     }
     for (auto& command : effects.commands) {
-      answers.push_back(std::move(command));
+      if (command.id != 0) {  // A wish for parked connections answers no question.
+        answers.push_back(std::move(command));
+      }
     }
     for (const auto& timer : effects.timers) {
       timers.insert(bench.now + timer.after);
     }
   }
 
-  void peer_up(const seal::Identity& who, Role role, std::uint64_t session, bool tunnelled) {
+  void peer_up(const seal::Identity& who, Role role, std::uint64_t session, bool tunnelled,
+               std::uint64_t features = link::feature_floor) {
     PeerInfo peer{who.id,    role,       who.keys, session,
                   tunnelled, test::noon, {},       secret_of(static_cast<std::uint8_t>(session))};
     peer.handshake_hash.fill(static_cast<std::uint8_t>(session));
+    peer.features = features;
     take(bench.step(PeerUp{peer}));
   }
 

@@ -152,7 +152,6 @@ LibraryView PersonalLibrary::view_for(const LibraryCaller& caller,
   view.set_account(caller.account, log_.of(caller.account), &tracker_.known().store());
   view.set_household({&log_.accounts(), caller.family, std::max(caller.now, now_),
                       caller.family_scopes, caller.scope});
-  view.set_knows_cards(caller.knows_cards);
   view.set_tv(caller.tv);
   return view;
 }

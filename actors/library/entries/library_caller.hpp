@@ -21,8 +21,6 @@ struct LibraryCaller {
   AccountId account = {};  ///< Zero: the home's owner.
   WallTime now = {};
   FamilyNames family = {};  ///< Empty if the caller is not of the household, such as a guest.
-  /// Whether a film's several files are listed as one item ("card"). False for an older gateway.
-  bool knows_cards = true;
   FamilyScopes family_scopes = {};
   ItemId tv = {};  ///< The grant id of the household TV that sends the request, or zero.
 };

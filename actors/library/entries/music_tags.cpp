@@ -172,7 +172,7 @@ std::vector<ArtistCredit> credits_of(const Item& item) {
       role_tags(is_track ? artist : std::string_view(), album_artist, item.details.album_artist,
                 [&item](std::string_view name) { return value_in(item.details.tags, name); }));
   // A credit gets an id only if the user can browse to that artist. A share link allows none, and
-  // an older home (which sends no `context.album_artist`) only artists and album artists.
+  // an item without `context.album_artist` only artists and album artists.
   const auto last_role =
       context.album_artist.empty() ? ArtistRole::album_artist : ArtistRole::narrator;
   // An id is reused from a credit of the same name this far back. Beyond that, hashing is cheaper.

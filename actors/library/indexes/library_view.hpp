@@ -85,8 +85,8 @@ class LibraryView {
   [[nodiscard]] bool shows_cover(const StoredEntry& entry) const;
   [[nodiscard]] bool shows_picture(const StoredEntry& entry) const;
   [[nodiscard]] bool is_narrowed() const { return is_narrowed_; }
-  /// False for a gateway of an earlier release. It gets each file of a film as an item by itself,
-  /// and each part leads to the next. Cached lists and stored marks must not depend on this.
+  /// False for a link to one file, which is then an item by itself, without the later parts of its
+  /// film. Cached lists and stored marks must not depend on this.
   [[nodiscard]] bool knows_cards() const { return knows_cards_; }
   /// The grant of the household's TV that asks, or zero. Anybody in the room can use a TV, so it is
   /// not told what was done elsewhere.

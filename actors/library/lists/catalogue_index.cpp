@@ -8,7 +8,6 @@
 #include "actors/library/indexes/scope_index.hpp"
 #include "actors/library/indexes/search_index.hpp"
 #include "actors/library/indexes/untagged_tracks.hpp"
-#include "actors/library/lists/card_files.hpp"
 #include "actors/library/lists/film_filter.hpp"
 #include "actors/library/lists/item_context.hpp"
 #include "actors/library/lists/library_lists.hpp"
@@ -374,10 +373,7 @@ Result<ItemsPage> CatalogueIndex::browse(const BrowseItems& query, const Library
     return request.error();
   }
   const auto list = open_list(items, request.value().choice);
-  const auto files = view.knows_cards()
-                         ? std::nullopt
-                         : files_of_cards(items, request.value().choice.container, list);
-  auto page = page_of(items, request.value(), list, files ? *files : list.sorted());
+  auto page = page_of(items, request.value(), list, list.sorted());
   if (query.options.only_filters && narrowed.is_narrowed()) {
     widen_album_ids(items, {view, index_of(view)}, page);
   }

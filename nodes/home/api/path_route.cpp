@@ -21,8 +21,6 @@ std::pair<std::string_view, std::string_view> words_for(client::PathReason reaso
       return {"no_server",
               "No server connects this device to the home, so it uses the local network alone "
               "until the home's offline grace ends."};
-    case home_outdated:
-      return {"home_outdated", "The home is too old for direct paths. Update Hearth there."};
     case turned_off:
       return {"turned_off",
               "Direct paths are turned off at the home. Its owner can turn them on with "

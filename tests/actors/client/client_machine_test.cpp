@@ -104,12 +104,27 @@ TEST_F(ClientMachineTest, AQuestionWaitsForTheSession) {
   EXPECT_TRUE(answer_to(1)->ok());
 }
 
-TEST_F(ClientMachineTest, AHomeWithoutTheFeatureIsNotAskedAboutAccess) {
+TEST_F(ClientMachineTest, AHomeBelowTheFloorIsAskedNothing) {
   open_session();
-  ask_ui(1, AskHome{attic.id, home::AccessQuestion{}});
-  EXPECT_FALSE(asked(home::access_question_kind));
+  peer_up(attic, Role::home, 5, true, link::feature_floor & ~link::feature_forgetting);
+  asks.clear();
+  ask_ui(1, AskHome{attic.id, home::BrowseItems{{}, {}, 10}});
+  ask_ui(2, PlanStream{attic.id, {}});
+  ask_ui(3, AskObject{attic.id, {}});
+  ask_ui(4, AskAddresses{attic.id});
+  EXPECT_FALSE(asked(home::BrowseItems::kind));
+  for (const auto id : {1U, 2U, 3U, 4U}) {
+    ASSERT_NE(answer_to(id), nullptr);
+    EXPECT_EQ(answer_to(id)->error().code, ErrorCode::home_outdated) << id;
+  }
+}
+
+TEST_F(ClientMachineTest, AChangeThatWouldLoseAFieldOnTheWayIsNotSent) {
+  open_session();
+  ask_ui(1, AskHome{attic.id, home::PersonalChange{.spares_links = true}});
+  EXPECT_FALSE(asked(home::personal_change_kind));
   ASSERT_NE(answer_to(1), nullptr);
-  EXPECT_EQ(answer_to(1)->error().code, ErrorCode::home_outdated);
+  EXPECT_FALSE(answer_to(1)->ok());
 }
 
 TEST_F(ClientMachineTest, AQuestionThatABreakCutOffIsAskedAgain) {

@@ -9,15 +9,6 @@ namespace {
 
 class ClientObjects : public ClientBench {
  public:
-  void open_session_with(std::uint64_t features) {
-    find_home();
-    peer_up(relay_a, Role::super_peer, 2, false);
-    answer(relay::OpenTunnel::kind, Accepted{});
-    PeerInfo peer{attic.id, Role::home, attic.keys, 4, true, test::noon, {}, secret_of(4)};
-    peer.features = features;
-    take(bench.step(PeerUp{peer}));
-  }
-
   void renew_ticket() {
     tick(limits::ticket_renewal);
     answer(home::RenewTicket::kind, directory::TicketIssued{ticket()});
@@ -30,18 +21,13 @@ class ClientObjects : public ClientBench {
   }
 };
 
-TEST_F(ClientObjects, AHomeThatAnnouncesTheFeatureIsAsked) {
-  open_session_with(link::feature_small);
+TEST_F(ClientObjects, AnObjectTravelsOnTheSession) {
+  open_session();
   const home::ObjectFetched cover{{0, {}, 1, 0, "image/png"}, {9}};
   ask_ui(1, AskObject{attic.id, {}});
   answer(home::FetchObject::kind, cover);
   ASSERT_NE(answer_to(1), nullptr);
   EXPECT_EQ(std::get<home::ObjectFetched>(answer_to(1)->value()), cover);
-}
-
-TEST_F(ClientObjects, AnOlderHomeIsNotAsked) {
-  open_session_with(link::feature_views);
-  EXPECT_TRUE(is_left_to_a_stream(1));
 }
 
 TEST_F(ClientObjects, AnObjectDoesNotWaitForASession) {
@@ -50,7 +36,7 @@ TEST_F(ClientObjects, AnObjectDoesNotWaitForASession) {
 }
 
 TEST_F(ClientObjects, AFailedRequestIsNotRepeated) {
-  open_session_with(link::feature_small);
+  open_session();
   ask_ui(1, AskObject{attic.id, {}});
   refuse(home::FetchObject::kind, ErrorCode::timed_out);
   tick();
@@ -60,7 +46,7 @@ TEST_F(ClientObjects, AFailedRequestIsNotRepeated) {
 }
 
 TEST_F(ClientObjects, ObjectsPauseWhileTheQuotaIsUsedUp) {
-  open_session_with(link::feature_small);
+  open_session();
   renew_ticket();
   refuse(relay::PresentTicket::kind, ErrorCode::quota_exceeded);
   EXPECT_TRUE(is_left_to_a_stream(1));

@@ -20,7 +20,7 @@ std::vector<AddressRange> subnets_of(std::string_view text = "192.168.1.20/24") 
 PeerUp home_at(const std::string& source, std::uint64_t session) {
   PeerInfo peer{attic.id, Role::home, attic.keys, session, source.empty(), {}, {}, secret_of(7)};
   peer.source = source;
-  peer.features = link::feature_direct | link::feature_lan;
+  peer.features = link::feature_floor;
   return {peer};
 }
 

@@ -43,7 +43,7 @@ class PathChoiceTest : public ::testing::Test {
   PathChoiceTest() { choice.set_subnets(subnet("192.168.1.20/24"), now); }
 
   [[nodiscard]] HomeAddresses listing() const {
-    return {shown, seal::data_key(secret_of(session)), 80ms, false};
+    return {shown, seal::data_key(secret_of(session)), 80ms};
   }
 
   /// Carries out all orders at once.
@@ -397,23 +397,13 @@ class AskingForAddresses : public ClientBench {
 
 TEST_F(AskingForAddresses, GivesTheKeyOfTheSessionAndTheRoundTrip) {
   open_session();
-  PeerInfo peer{attic.id, Role::home, attic.keys, 5, true, test::noon, {}, secret_of(5)};
-  peer.features = link::feature_direct;
-  take(bench.step(PeerUp{peer}));
+  peer_up(attic, Role::home, 5, true);
   ask_ui(7, AskAddresses{attic.id});
   bench.now += 80ms;
   answer(home::ShowAddresses::kind, home::AddressesShown{{lan}});
   EXPECT_EQ(told().shown.addresses, std::vector{lan});
   EXPECT_EQ(told().key.name, seal::data_key(secret_of(5)).name);
   EXPECT_EQ(told().round_trip, 80ms);
-}
-
-TEST_F(AskingForAddresses, SendsAnOlderHomeNoMessageThatItDoesNotKnow) {
-  open_session();
-  ask_ui(7, AskAddresses{attic.id});
-  EXPECT_FALSE(asked(home::ShowAddresses::kind));
-  answer(home::DescribeHome::kind, home::HomeDescribed{});
-  EXPECT_TRUE(told().is_outdated);
 }
 
 }  // namespace

@@ -46,7 +46,6 @@ class FilmCardsTest : public ::testing::Test, public testing::StoredLibrary {
   LibraryView view() {
     LibraryView made(machine, scope);
     made.set_account({}, personal);
-    made.set_knows_cards(knows_cards);
     return made;
   }
   std::vector<Item> items(const ItemId& parent) {
@@ -72,7 +71,6 @@ class FilmCardsTest : public ::testing::Test, public testing::StoredLibrary {
   LibraryScope scope = LibraryScope::all();
   PersonalData personal;
   std::int64_t now_ms = 0;
-  bool knows_cards = true;
 };
 
 TEST_F(FilmCardsTest, VersionsAreOneCardInListsAndSearchesButNotInFolders) {
@@ -154,38 +152,6 @@ TEST_F(FilmCardsTest, PartsAreOneTimeline) {
   EXPECT_EQ(whole.duration_ms, 2 * hour_ms);
   EXPECT_EQ(whole.versions.size(), 2U);
   EXPECT_EQ(whole.context.marks.position_ms, hour_ms + 7);
-}
-
-TEST_F(FilmCardsTest, AnOlderGatewayGetsEachFileAndTheWayToTheNextPart) {
-  add({"Day (2004) cd1.avi", "Day (2004) cd2.avi", small, large});
-  knows_cards = false;
-  EXPECT_EQ(list(View::films), "Day, part 1|Day, part 2|Up|Up");
-  const auto first = show(id_at("Day (2004) cd1.avi"));
-  EXPECT_EQ(first.duration_ms, hour_ms);
-  EXPECT_EQ(first.context.film.next, id_at("Day (2004) cd2.avi"));
-  knows_cards = true;
-  EXPECT_EQ(list(View::films), "Day|Up");
-}
-
-TEST_F(FilmCardsTest, AnOlderGatewayGetsEveryPartOfASeason) {
-  add({"Sea/S01E01 part1.mkv", "Sea/S01E01 part2.mkv", "Sea/S01E02.mkv"});
-  knows_cards = false;
-  const auto files = items(show(id_at("Sea/S01E02.mkv")).context.film.season);
-  ASSERT_EQ(files.size(), 3U);
-  EXPECT_EQ(files[0].context.film.next, files[1].id);
-  EXPECT_EQ(files[1].context.film.next, files[2].id);
-}
-
-TEST_F(FilmCardsTest, AnOlderGatewayResumesInThePartThatHasThePosition) {
-  add({"Day (2004) cd1.avi", "Day (2004) cd2.avi"});
-  const auto first = id_at("Day (2004) cd1.avi");
-  mark({SetPosition{first, hour_ms * 3 / 2}});
-  knows_cards = false;
-  const auto begun = items(view_id(View::resume));
-  ASSERT_EQ(begun.size(), 1U);
-  EXPECT_EQ(begun[0].id, id_at("Day (2004) cd2.avi"));
-  EXPECT_EQ(begun[0].context.marks.position_ms, hour_ms / 2);
-  EXPECT_EQ(show(first).context.marks.position_ms, 0U);
 }
 
 TEST_F(FilmCardsTest, OnlyALinkToAllPartsContainsTheLaterOnes) {
