@@ -57,7 +57,7 @@ inline constexpr std::chrono::minutes stream_idle_max{2};
 inline constexpr std::chrono::minutes transcode_idle_max{15};
 /// How long opening the content, or one read of it, may take.
 inline constexpr std::chrono::minutes content_wait_max{2};
-/// When heartbeats start ahead of a late header. Clients that do not know them retry the stream.
+/// When heartbeats start ahead of a late header.
 inline constexpr Millis opening_heartbeat_after{2000};
 
 // ---- effects, in the order in which they are done ----

@@ -47,7 +47,7 @@ struct PictureTraits {
   std::string tag = {};              ///< The sample entry in an MP4 file, such as "hvc1" or "hev1".
   std::uint32_t frame_rate_mhz = 0;  ///< Frames in 1,000 seconds.
   /// The shape of a stored pixel, before any rotation. Both are zero only if the film was described
-  /// by a home that knows none of these traits.
+  /// by an early release, and has not been read again.
   std::uint32_t pixel_width = 0;
   std::uint32_t pixel_height = 0;
   /// The longest time between two key frames in the file's index. Zero: it has no usable index.

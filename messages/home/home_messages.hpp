@@ -45,7 +45,7 @@ struct FolderFound {
   static constexpr MessageKind kind{314};
   FolderId folder;
   std::string path;
-  ItemId item = {};  ///< Zero from a home of an earlier release.
+  ItemId item = {};
   friend bool operator==(const FolderFound&, const FolderFound&) = default;
 };
 

@@ -153,7 +153,7 @@ struct PlaylistFacts {
   bool is_shared = false;   ///< The family is shown it.
   bool is_foreign = false;  ///< It is somebody else's, so the caller cannot change it.
   std::uint32_t missing_count = 0;
-  std::int64_t changed_at_ms = 0;  ///< Of its last edit. Zero: the home is of an earlier release.
+  std::int64_t changed_at_ms = 0;  ///< Of its last edit. Zero in the answer to a link.
   std::uint64_t digest = 0;        ///< Of the entries that the caller sees.
   std::string problem = {};  ///< Why its rules do not work as they are written, and the remedy.
   friend bool operator==(const PlaylistFacts&, const PlaylistFacts&) = default;

@@ -170,11 +170,11 @@ Result<std::string> folder_id(const ApiClient& api, const Json& homes, const std
     if (!found) {
       return found.error();
     }
-    typed = text_at(found.value(), found.value().contains("item") ? "item" : "path");
+    typed = text_at(found.value(), "item");
   }
   const auto listed = locate_folder(api, homes, home + ':' + typed);
   if (!listed && listed.error().code == ErrorCode::item_unknown) {
-    if (const auto named = folder_at(api, home, typed); named && named.value().contains("item")) {
+    if (const auto named = folder_at(api, home, typed)) {
       return text_at(named.value(), "item");
     }
   }

@@ -134,11 +134,7 @@ void show_folder(const ApiContext& context, const ExchangePtr& exchange, const P
     return;
   }
   const auto show = [](const home::FolderFound& found) {
-    nlohmann::ordered_json json{{"id", to_text(found.folder)}, {"path", found.path}};
-    if (!found.item.is_zero()) {
-      json["item"] = to_text(found.item);
-    }
-    return ok(json);
+    return ok({{"id", to_text(found.folder)}, {"path", found.path}, {"item", to_text(found.item)}});
   };
   context.library.find_folder(home.value(), question.value(),
                               answering<home::FolderFound>(exchange, show));

@@ -166,14 +166,6 @@ void Call::show_to_play(const ItemId& id, OnItem on_item) {
   }
 }
 
-std::int64_t Call::unchanged_since_ms() {
-  auto& user = user_state();
-  if (std::exchange(user.revision, revision_) != revision_ || user.revision_seen_at_ms == 0) {
-    user.revision_seen_at_ms = std::max(unix_now_ms(), user.revision_seen_at_ms + 1);
-  }
-  return user.revision_seen_at_ms;
-}
-
 Element Call::envelope(std::string_view status) const {
   auto root = element();
   root.optional_text("xmlns", format_ != Format::json ? "http://subsonic.org/restapi" : "")

@@ -19,8 +19,6 @@ namespace hearth::subsonic {
 
 /// What the protocol asks about a user and the home does not store. It is kept only in memory.
 struct UserState {
-  std::uint64_t revision = 0;
-  std::int64_t revision_seen_at_ms = 0;
   ItemId playing = {};
   std::int64_t playing_since_ms = 0;
   std::string player = {};
@@ -95,9 +93,6 @@ class Call final : public std::enable_shared_from_this<Call> {
                   OnItem on_item);
   /// Like `show`, and saves the round trip if the item was listed a moment ago.
   void show_to_play(const ItemId& id, OnItem on_item);
-  /// When this service first saw the revision of the last page. The library and the account's lists
-  /// have not changed since.
-  [[nodiscard]] std::int64_t unchanged_since_ms();
 
   void succeed();
   void succeed(std::string_view name, Element body);

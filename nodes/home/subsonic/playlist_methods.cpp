@@ -18,17 +18,10 @@ namespace hearth::subsonic {
 
 namespace {
 
-bool is_of_earlier_home(const home::Item& playlist) {
-  return playlist.context.playlist.changed_at_ms == 0;
-}
-
 /// The home knows when a playlist was edited. Its entries also change when a file goes or a rule
 /// has other songs, and that is dated when it is first seen here. Apps get whole seconds, so each
 /// change is dated at least a second after the last.
 std::int64_t playlist_changed_ms(Call& call, const home::Item& playlist) {
-  if (is_of_earlier_home(playlist)) {
-    return call.unchanged_since_ms();
-  }
   constexpr std::size_t remembered_max = 20'000;
   const auto& facts = playlist.context.playlist;
   auto& seen = call.user_state().playlists;
@@ -231,15 +224,11 @@ void update_playlist(const CallPtr& call) {
   const auto use =
       wanted.added.empty() && removed.empty() ? PlaylistUse::write : PlaylistUse::change_entries;
   with_playlist(call, "playlistId", use, [call, wanted](const home::Item& known) {
-    auto update = wanted;
-    if (is_of_earlier_home(known)) {  // Apps send these with every update, which must still work.
-      update.edit = {};
-    }
-    if (update.removed.empty()) {
-      change_playlist(call, home::AppendEntries{known.id, update.added, update.edit}, update.name,
+    if (wanted.removed.empty()) {
+      change_playlist(call, home::AppendEntries{known.id, wanted.added, wanted.edit}, wanted.name,
                       [call](const home::Item& /*playlist*/) { call->succeed(); });
     } else {
-      remove_entries(call, known, update);
+      remove_entries(call, known, wanted);
     }
   });
 }

@@ -78,7 +78,7 @@ export function BookButton({ list, item }: { list: PagedList; item: Item }): JSX
   return <PlayButtons list={list} item={item} isBegun={isBegun} />;
 }
 
-/** Above the albums of an artist or a genre. A home that has no top songs shows none. */
+/** Above the albums of an artist or a genre. */
 export function TopSongs({ item }: { item: Item }): JSX.Element | null {
   const list = useList(topOf(item));
   return list.total ? (
