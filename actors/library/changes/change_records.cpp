@@ -6,9 +6,11 @@
 #include "actors/library/lists/film_marks.hpp"
 #include "actors/library/lists/history_lists.hpp"
 #include "actors/library/lists/series_progress.hpp"
+#include "actors/library/lists/smart_lists.hpp"
 #include "actors/library/marks/cleared_plays.hpp"
 #include "actors/library/marks/personal_checks.hpp"
 #include "actors/library/names/film_names.hpp"
+#include "messages/base/names.hpp"
 #include "messages/home/personal_changed.hpp"
 
 #include <algorithm>
@@ -268,6 +270,30 @@ std::optional<Ref> played_further_by(const PersonalChange& wanted, const Library
   return Ref(Ref::Table::groups, series_holding(items.groups(), season));
 }
 
+/// Returns the rules of `query`, with its references to the playlist `renamed` updated to `name`.
+std::string rules_naming(const SmartQuery& query, const ItemId& renamed, const std::string& name,
+                         const LibraryItems& items) {
+  const auto find = [&](const SmartReference& reference) {
+    return SmartLists::of(items).names(items.view()).find(items.view(), query, reference);
+  };
+  auto rules = query.rules;
+  const auto parsed = parse_smart_rules(rules);
+  if (!parsed) {
+    return rules;
+  }
+  for (const auto& reference : parsed.value().references) {
+    if (const auto found = find(reference);
+        found.size() == 1 && found.front().id == renamed && reference.text != to_text(renamed)) {
+      // A name that another playlist has too would make the rule mean that one as well.
+      const bool is_taken = std::ranges::any_of(
+          find({name}), [&renamed](const SmartQuery& other) { return other.id != renamed; });
+      rules = is_taken ? redirect_references(rules, reference.text, "id", to_text(renamed))
+                       : redirect_references(rules, reference.text, "name", name);
+    }
+  }
+  return rules;
+}
+
 }  // namespace
 
 Result<void> complete_record(PersonalChange change, PersonalChanged& event, ChangeOrder& order,
@@ -366,6 +392,33 @@ std::optional<PersonalChange> unhiding_by(const PersonalChange& wanted, const Li
   auto change = further_change(wanted, items.id(*played));
   change.command = UnhideSeries{items.id(*played)};
   return change;
+}
+
+std::vector<std::pair<AccountId, PersonalChange>> rules_after_rename(const PersonalChange& wanted,
+                                                                     const FamilyNames& family,
+                                                                     const LibraryItems& items) {
+  std::vector<std::pair<AccountId, PersonalChange>> changes;
+  const auto* edit = wanted.as<EditPlaylist>();
+  if (edit == nullptr || edit->name.empty()) {
+    return changes;
+  }
+  const auto name = trimmed_name(edit->name);
+  for (const auto& [account, data] : items.view().accounts()) {
+    const bool may_name = account == items.view().account() || (family && family(account));
+    for (const auto& [id, playlist] : data.playlists()) {
+      if (!may_name || playlist.rules.empty() || id == edit->playlist) {
+        continue;
+      }
+      if (const auto rules =
+              rules_naming({id, playlist.rules, account}, edit->playlist, name, items);
+          rules != playlist.rules) {
+        EditPlaylist command{id, playlist.name};
+        command.edit.rules = rules;
+        changes.emplace_back(account, further_change(wanted, id)).second.command = command;
+      }
+    }
+  }
+  return changes;
 }
 
 }  // namespace hearth::home

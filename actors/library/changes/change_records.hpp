@@ -4,6 +4,7 @@
 #include "actors/library/changes/late_changes.hpp"
 
 #include <optional>
+#include <utility>
 #include <vector>
 
 namespace hearth::home {
@@ -33,5 +34,10 @@ namespace hearth::home {
 /// unhides it. Precondition: `wanted` has not been applied yet.
 [[nodiscard]] std::optional<PersonalChange> unhiding_by(const PersonalChange& wanted,
                                                         const LibraryItems& items);
+
+/// If `wanted` renames a playlist, returns the changes that make the stored smart playlists of the
+/// caller and their `family` go on naming it. Precondition: `wanted` has not been applied yet.
+[[nodiscard]] std::vector<std::pair<AccountId, PersonalChange>> rules_after_rename(
+    const PersonalChange& wanted, const FamilyNames& family, const LibraryItems& items);
 
 }  // namespace hearth::home

@@ -241,7 +241,11 @@ Result<ItemsPage> PersonalLibrary::make_change(const PersonalChange& wanted,
       return step.index.show({subject_of(wanted)}, view);
     }
     const auto& event = decision->event;
+    const auto renamed_rules = rules_after_rename(wanted, caller.family, items);
     HEARTH_TRY(record(event, items, step));
+    for (const auto& [account, edit] : renamed_rules) {
+      static_cast<void>(record({account, event.at_ms, edit}, items, step));
+    }
     for (const auto& other : positions_in_other_versions(event.change, items)) {
       static_cast<void>(record({event.account, event.at_ms, other}, items, step));
     }

@@ -41,6 +41,7 @@ class SmartLists {
                                                  const SmartQuery& query);
   /// Returns the playlist's comment and problem without a pass through the library.
   [[nodiscard]] Facts facts(const LibraryView& reader, const SmartQuery& query);
+  [[nodiscard]] const PlaylistNames& names(const LibraryView& reader);
 
  private:
   struct List;
@@ -52,7 +53,6 @@ class SmartLists {
                                 const std::vector<ItemId>& path = {});
   [[nodiscard]] Links resolve(const LibraryView& reader, const List& list,
                               std::vector<ItemId> path);
-  [[nodiscard]] const PlaylistNames& names(const LibraryView& reader);
   bool advance(const LibraryView& reader, List& list, WorkBudget& budget);
   [[nodiscard]] ScopeIndex& index_of(const LibraryScope& scope);
 

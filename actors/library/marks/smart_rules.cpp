@@ -358,7 +358,24 @@ std::string without_json_comments(std::string_view text) {
   return kept;
 }
 
+void redirect_within(RuleJson& rules, const std::string& former, const RuleJson& reference) {
+  for (const auto& member : rules.items()) {
+    if (auto& value = member.value(); ascii_lower(member.key()).ends_with("inplaylist")) {
+      value = value.size() == 1 && smart_text_of(value.front()) == former ? reference : value;
+    } else if (value.is_structured()) {
+      redirect_within(value, former, reference);
+    }
+  }
+}
+
 }  // namespace
+
+std::string redirect_references(std::string_view json, const std::string& former,
+                                const std::string& key, const std::string& text) {
+  auto rules = input::json_or_null<RuleJson>(json);
+  redirect_within(rules, former, RuleJson::object({{key, text}}));
+  return input::dump_json(rules);
+}
 
 Result<SmartRules> parse_smart_rules(std::string_view json, SmartDefaults defaults) {
   const auto parsed = input::json_or_null<RuleJson>(json);

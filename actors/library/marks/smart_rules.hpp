@@ -78,6 +78,10 @@ struct SmartRules {
 [[nodiscard]] Result<SmartRules> parse_smart_rules(std::string_view json,
                                                    SmartDefaults defaults = SmartDefaults::hearth);
 
+/// Returns the rules `json`, in which each reference with the text `former` is `{key: text}`.
+[[nodiscard]] std::string redirect_references(std::string_view json, const std::string& former,
+                                              const std::string& key, const std::string& text);
+
 struct SmartFile {
   std::string json;  ///< Minified JSON, with spaces and non-ASCII escaped. Not yet validated.
   std::string name;
