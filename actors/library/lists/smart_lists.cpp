@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <functional>
 #include <iterator>
 
 namespace hearth::home {
@@ -120,9 +121,9 @@ struct SmartLists::List {
     return links && !links->problem.empty() ? links->problem : rules.warning;
   }
 
-  [[nodiscard]] bool is_named(std::size_t reference, Slot song) const {
-    return links && std::ranges::any_of(links->named[reference], [song](const auto& list) {
-             return list->result && list->result->has(song);
+  [[nodiscard]] bool is_named(std::size_t reference, Slot song, bool with_unasked_books) const {
+    return links && std::ranges::any_of(links->named[reference], [&](const auto& list) {
+             return list->result && list->result->has(song, with_unasked_books);
            });
   }
 
@@ -207,7 +208,7 @@ SmartLists::Links SmartLists::resolve(const LibraryView& reader, const List& lis
       }
     }
     if (named.empty()) {
-      links.problem = "there is no playlist " + reference.quoted + R"(: give its "name" or "path")";
+      links.problem = "there is no playlist " + reference.quoted + ": correct or remove that rule";
     }
   }
   return links;
@@ -260,9 +261,9 @@ bool SmartLists::advance(const LibraryView& reader, List& list, WorkBudget& budg
   const auto view = reader.of_account(list.query.account, list.scope);
   const LibraryItems author(view, index);
   if (!list.pass && !list.query.rules.empty()) {
-    list.pass = std::make_unique<SmartPass>(
-        list.rules, list.query.id, list.began_at, store.slot_count(),
-        [&list](std::size_t reference, Slot song) { return list.is_named(reference, song); });
+    list.pass =
+        std::make_unique<SmartPass>(list.rules, list.query.id, list.began_at, store.slot_count(),
+                                    std::bind_front(&List::is_named, &list));
   }
   list.result = list.pass ? list.pass->advance(author, budget)
                           : result_of_entries(author, list.query, budget);

@@ -42,6 +42,7 @@ constexpr NamedSmartField smart_fields[] = {
     {"samplerate", {SmartSource::sample_rate, SmartType::number}},
     {"channels", {SmartSource::channels, SmartType::number}},
     {"compilation", {SmartSource::compilation, SmartType::number}},
+    {"audiobook", {SmartSource::audiobook, SmartType::number}},
     {"hascoverart", {SmartSource::has_cover, SmartType::number}},
     {"missing", {SmartSource::missing, SmartType::number}},
     {"library_id", {SmartSource::media_folder, SmartType::number}},

@@ -31,6 +31,7 @@ enum class SmartSource : std::uint8_t {
   sample_rate,
   channels,
   compilation,
+  audiobook,
   has_cover,
   missing,
   media_folder,

@@ -73,12 +73,17 @@ std::optional<SmartResult> SmartPass::advance(const IndexedView& items, WorkBudg
   const auto source = items.index().entries(
       store, [&store](Slot slot) { return store.at(slot).kind == ItemKind::audio; });
   result_.members.resize(store.slot_count());
+  result_.unasked_books.resize(store.slot_count());
   for (; !has_read_all_ && next_ < store.slot_count() && budget.has_room(); ++next_) {
     budget.spend(1 + rules_.fields.size() + rules_.conditions / 16);
     if (const SmartSong song{items, next_, rules_.defaults, seed_, groups_};
         source.contains({Ref::Table::entries, next_}) && passes(rules_.root, song)) {
       budget.spend(1 + 2 * rules_.sort.size());
-      offer(song, source);
+      if (!store.at(next_).is_audiobook || asks_for_book(rules_.root, song)) {
+        offer(song, source);
+      } else {
+        result_.unasked_books[next_] = share_of(0) == SIZE_MAX;
+      }
     }
   }
   has_read_all_ = has_read_all_ || next_ >= store.slot_count();
@@ -97,7 +102,7 @@ bool SmartPass::passes(const SmartRule& rule, const SmartSong& song) {
   switch (rule.test) {
     case SmartTest::all: return std::ranges::all_of(rule.parts, part_passes);
     case SmartTest::any: return std::ranges::any_of(rule.parts, part_passes);
-    case SmartTest::in_playlist: return is_named_(rule.index, song.slot) != rule.is_negated;
+    case SmartTest::in_playlist: return is_named_(rule.index, song.slot, true) != rule.is_negated;
     case SmartTest::between:
     case SmartTest::in_last: return passes_number(rule, song);
     default: break;
@@ -108,6 +113,36 @@ bool SmartPass::passes(const SmartRule& rule, const SmartSong& song) {
   // A tag with several values passes if it does as a whole, or if one of its values does.
   const auto fits = [&rule](const std::string& value) { return fits_text_rule(rule, value); };
   return std::ranges::any_of(folded(rule.index, song), fits) != rule.is_negated;
+}
+
+/// Whether an audiobook passes `rule` by a condition that singles it out, such as its author, genre
+/// or folder. Conditions such as "never played" or "not jazz" are meant for songs.
+bool SmartPass::asks_for_book(const SmartRule& rule, const SmartSong& book) {
+  constexpr double song_seconds_max = 30 * 60;
+  if (!passes(rule, book)) {
+    return false;
+  }
+  if (rule.test == SmartTest::all || rule.test == SmartTest::any) {
+    return std::ranges::any_of(rule.parts,
+                               [&](const SmartRule& part) { return asks_for_book(part, book); });
+  }
+  if (rule.test == SmartTest::in_playlist) {
+    return !rule.is_negated && is_named_(rule.index, book.slot, false);
+  }
+  const auto& field = rules_.fields[rule.index];
+  if (field.source == SmartSource::audiobook || rule.is_negated) {
+    return field.source == SmartSource::audiobook;
+  }
+  switch (field.source) {
+    case SmartSource::extension:
+    case SmartSource::codec: return rule.text == "m4b";
+    case SmartSource::media_folder: return book.items.view().media_folders().size() > 1;
+    case SmartSource::duration:
+      return field.subject == SmartSubject::song && rule.low >= song_seconds_max;
+    default:
+      return field.type == SmartType::text && rule.test != SmartTest::is_present &&
+             !rule.text.empty();
+  }
 }
 
 bool SmartPass::passes_number(const SmartRule& rule, const SmartSong& song) const {

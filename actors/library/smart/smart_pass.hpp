@@ -19,8 +19,12 @@ namespace hearth::home {
 struct SmartResult {
   std::vector<ItemId> songs;  ///< The first `playlist_items_max` songs, in order.
   std::vector<bool> members;  ///< By catalogue index: is the song in the playlist? Not truncated.
+  std::vector<bool> unasked_books = {};  ///< Likewise: left out only because it is an audiobook.
 
-  [[nodiscard]] bool has(Slot slot) const { return slot < members.size() && members[slot]; }
+  [[nodiscard]] bool has(Slot slot, bool with_unasked_books) const {
+    return (slot < members.size() && members[slot]) ||
+           (with_unasked_books && slot < unasked_books.size() && unasked_books[slot]);
+  }
 };
 
 /// SmartPass applies a smart playlist's rules to the songs of a library, in steps between which the
@@ -28,7 +32,7 @@ struct SmartResult {
 class SmartPass {
  public:
   /// Returns whether a playlist that `SmartRules::references[reference]` names contains the song.
-  using IsNamed = std::function<bool(std::size_t reference, Slot song)>;
+  using IsNamed = std::function<bool(std::size_t reference, Slot song, bool with_unasked_books)>;
 
   SmartPass(const SmartRules& rules, const ItemId& playlist, WallTime now, Slot slot_count,
             IsNamed is_named);
@@ -53,6 +57,7 @@ class SmartPass {
   };
 
   [[nodiscard]] bool passes(const SmartRule& rule, const SmartSong& song);
+  [[nodiscard]] bool asks_for_book(const SmartRule& rule, const SmartSong& book);
   [[nodiscard]] bool passes_number(const SmartRule& rule, const SmartSong& song) const;
   [[nodiscard]] const std::vector<std::string>& folded(std::size_t field, const SmartSong& song);
   void offer(const SmartSong& song, const ListSource& source);

@@ -218,6 +218,7 @@ std::optional<double> SmartSong::number(const SmartField& field) const {
     case SmartSource::sample_rate: return song.sample_rate_hz;
     case SmartSource::channels: return song.channels;
     case SmartSource::compilation: return song.is_compilation ? 1 : 0;
+    case SmartSource::audiobook: return song.is_audiobook ? 1 : 0;
     case SmartSource::has_cover: {
       const bool counts = !is_navidromes || song.art_path == TextId::empty;
       return counts && has_cover(store, items.view().scope(), song) ? 1 : 0;
