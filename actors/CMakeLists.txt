@@ -80,6 +80,7 @@ hearth_layer(machines FOLDER actors
     library/marks/personal_history.cpp library/marks/personal_checks.cpp
     library/marks/smart_fields.cpp library/marks/smart_rules.cpp library/marks/succession_table.cpp
     library/names/audiobook_names.cpp library/names/capture_dates.cpp
+    library/names/photo_numbering.cpp
     library/names/edit_suffixes.cpp
     library/names/catalogue_order.cpp library/names/episode_paths.cpp library/names/film_names.cpp
     library/names/name_pattern.cpp library/names/release_words.cpp library/names/stable_hash.cpp
@@ -200,6 +201,7 @@ hearth_layer(machines FOLDER actors
     library/marks/personal_history.hpp library/marks/personal_checks.hpp
     library/marks/smart_fields.hpp library/marks/smart_rules.hpp library/marks/succession_table.hpp
     library/names/audiobook_names.hpp library/names/capture_dates.hpp
+    library/names/photo_numbering.hpp
     library/names/edit_suffixes.hpp
     library/names/catalogue_order.hpp library/names/episode_paths.hpp library/names/film_names.hpp
     library/names/name_pattern.hpp library/names/packed_credits.hpp library/names/packed_tags.hpp

@@ -1,8 +1,10 @@
 #include "actors/library/indexes/folder_facts.hpp"
 
+#include "actors/library/entries/film_files.hpp"
 #include "actors/library/entries/music_tags.hpp"
 #include "actors/library/entries/tag_values.hpp"
 #include "actors/library/indexes/library_view.hpp"
+#include "actors/library/names/photo_numbering.hpp"
 #include "actors/library/names/text_folding.hpp"
 #include "messages/base/text.hpp"
 
@@ -31,6 +33,32 @@ bool are_numbered_albums(const CatalogueStore& store, const std::vector<Slot>& c
     albums += std::get<TextId>(tracks[i]) == std::get<TextId>(tracks[i - 1]) ? 0U : 1U;
   }
   return tracks.size() >= 2 * albums;
+}
+
+/// Whether most files are photos and clips with a date. Clips alone may be a course or a show.
+bool are_dated_photos(const CatalogueStore& store, const std::vector<Slot>& children) {
+  std::ptrdiff_t surplus = 0;
+  bool has_photo = false;
+  for (const auto slot : children) {
+    if (const auto& entry = store.at(slot); entry.is_media()) {
+      const bool is_image = entry.kind == ItemKind::image;
+      const bool is_slide = is_image || film_facts(entry).role == VideoRole::clip ||
+                            film_facts(entry).role == VideoRole::motion;
+      surplus += is_slide && entry.has_taken_at ? 1 : -1;
+      has_photo = has_photo || (is_image && entry.has_taken_at);
+    }
+  }
+  return has_photo && surplus >= 0;
+}
+
+bool are_numbered_on_purpose(const CatalogueStore& store, const std::vector<Slot>& children) {
+  PhotoNumbering numbering;
+  for (const auto slot : children) {
+    if (const auto& entry = store.at(slot); entry.kind == ItemKind::image) {
+      numbering.add(name_stem(entry.name()));
+    }
+  }
+  return numbering.is_on_purpose();
 }
 
 bool may_be_portrait(const StoredEntry& entry) {
@@ -153,13 +181,16 @@ Slot FolderFacts::picture(const CatalogueStore& store, const LibraryScope& scope
   return found;
 }
 
-bool FolderFacts::has_track_order(const CatalogueStore& store, const LibraryScope& scope,
-                                  const ItemId& folder) {
-  auto& known = of(store, scope, folder).has_track_order;
+FolderOrder FolderFacts::order(const CatalogueStore& store, const LibraryScope& scope,
+                               const ItemId& folder) {
+  auto& known = of(store, scope, folder).order;
   if (!known) {
     auto children = store.children(store.parent_within(folder));
     std::erase_if(children, [&](Slot slot) { return !splits_.is_listed(store, slot); });
-    known = are_numbered_albums(store, children);
+    known = are_numbered_albums(store, children) ? FolderOrder::track : FolderOrder::name;
+    if (are_dated_photos(store, children) && !are_numbered_on_purpose(store, children)) {
+      known = FolderOrder::time;
+    }
   }
   return *known;
 }

@@ -15,7 +15,10 @@
 
 namespace hearth::home {
 
-/// FolderFacts caches each folder's child count, picture and track order, for one `LibraryScope`.
+/// What a folder's files are sorted by. A paging cursor holds the letter.
+enum class FolderOrder : char { name = 'n', track = 't', time = 'd' };
+
+/// FolderFacts caches each folder's child count, picture and order, for one `LibraryScope`.
 class FolderFacts {
  public:
   struct Portraits {
@@ -47,10 +50,10 @@ class FolderFacts {
   /// first three subfolders are searched, down to `depth` levels.
   [[nodiscard]] Slot picture(const CatalogueStore& store, const LibraryScope& scope,
                              const ItemId& folder, unsigned depth = 2);
-  /// Whether to sort the folder by track number instead of by name. False if a number occurs twice
-  /// on one disc of an album, or if the albums average fewer than two numbered tracks (a mix).
-  [[nodiscard]] bool has_track_order(const CatalogueStore& store, const LibraryScope& scope,
-                                     const ItemId& folder);
+  /// Dated photos are sorted by time, unless somebody has numbered their names. Tracks are sorted
+  /// by number, unless one occurs twice on a disc, or the albums average fewer than two (a mix).
+  [[nodiscard]] FolderOrder order(const CatalogueStore& store, const LibraryScope& scope,
+                                  const ItemId& folder);
 
  private:
   struct Facts {
@@ -58,7 +61,7 @@ class FolderFacts {
     Slot picture = no_slot;
     Portraits portraits;
     std::vector<Slot> first_subfolders;
-    std::optional<bool> has_track_order;
+    std::optional<FolderOrder> order;
   };
 
   Facts& of(const CatalogueStore& store, const LibraryScope& scope, const ItemId& folder);

@@ -86,7 +86,7 @@ Result<PageRequest> read_request(const LibraryItems& items, const Query& query,
     if (!position) {
       return position.error();
     }
-    request.choice.by_track = position.value().front() == 't';
+    request.choice.order = static_cast<FolderOrder>(position.value().front());
     request.after = position.value().substr(1);
   }
   return request;
@@ -127,7 +127,7 @@ ItemsPage page_of(const LibraryItems& items, const PageRequest& request, const O
     page.items.push_back(std::move(item));
   }
   if (at < refs.size()) {
-    std::string position(1, list.by_track ? 't' : 'n');
+    std::string position(1, static_cast<char>(list.order));
     position += list.is_sequence ? std::to_string(at) : list.source.key(refs[at - 1]);
     page.next = make_cursor(request.cursor_scope, position);
   }

@@ -50,9 +50,8 @@ enum class Missing : std::uint8_t { hidden, shown, exported };
 struct ListChoice {
   Ref container;
   std::vector<SortKey> sort = {};
-  bool is_recursive = false;  ///< Lists everything below a folder or the root.
-  /// Whether a folder is sorted by track number. Without a value, the folder's content decides.
-  std::optional<bool> by_track = {};
+  bool is_recursive = false;              ///< Lists everything below a folder or the root.
+  std::optional<FolderOrder> order = {};  ///< Without a value, the folder's content decides.
   Missing missing = Missing::hidden;
   ItemId subject = {};
   bool only_music = false;
@@ -70,7 +69,7 @@ struct OpenList {
   std::shared_ptr<SortedList> cached;
   std::string name;  ///< The cache key. For a personal list, it starts with the account's id.
   bool is_sequence = false;  ///< Items may repeat or lack sort keys, so a cursor holds an index.
-  bool by_track = false;
+  FolderOrder order = FolderOrder::name;
 
   [[nodiscard]] const Refs& members() const { return cached->members(source); }
   [[nodiscard]] const Refs& sorted() const { return cached->sorted(source); }

@@ -46,8 +46,10 @@ class LastCollated {
   ListKey key_;
 };
 
-std::string sibling_key(const CatalogueStore& store, const StoredEntry& entry, bool by_track,
-                        LastCollated& albums) {
+/// With `zones`, the files that have a date come in order of time, before those that have none.
+std::string sibling_key(const CatalogueStore& store, Slot slot, bool by_track,
+                        const TimeZones* zones, LastCollated& albums) {
+  const auto& entry = store.at(slot);
   ListKey key;
   if (entry.is_folder()) {
     const auto name =
@@ -59,10 +61,14 @@ std::string sibling_key(const CatalogueStore& store, const StoredEntry& entry, b
     in_album.number(std::max(entry.disc, 1U)).number(entry.track);
     return key.number(1).then(in_album.then(entry.id));
   }
-  return key.number(2).file_name(entry.name()).then(entry.id);
+  key.number(2);
+  if (zones != nullptr) {
+    key.time(entry.has_taken_at ? zones->date_of(store, slot) : INT64_MAX);
+  }
+  return key.file_name(entry.name()).then(entry.id);
 }
 
-ListSource folder_source(const LibraryItems& items, const ItemId& folder, bool by_track) {
+ListSource folder_source(const LibraryItems& items, const ItemId& folder, FolderOrder order) {
   const auto& store = items.store();
   auto source = items.index().entries(store, [&store, folder](Slot slot) {
     return store.at(slot).parent == folder && !store.at(slot).is_playlist();
@@ -75,8 +81,9 @@ ListSource folder_source(const LibraryItems& items, const ItemId& folder, bool b
   source.candidates = [&store, folder] {
     return refs_to(Ref::Table::entries, store.children(folder));
   };
-  source.key = [&store, by_track, albums = LastCollated()](Ref ref) mutable {
-    return sibling_key(store, store.at(ref.slot()), by_track, albums);
+  const auto* zones = order == FolderOrder::time ? &items.index().zones(store) : nullptr;
+  source.key = [&store, order, zones, albums = LastCollated()](Ref ref) mutable {
+    return sibling_key(store, ref.slot(), order != FolderOrder::name, zones, albums);
   };
   return source;
 }
@@ -93,7 +100,7 @@ ListSource shared_folders_source(const LibraryItems& items) {
     }
     return roots;
   };
-  return {candidates, {}, folder_source(items, {}, false).key};
+  return {candidates, {}, folder_source(items, {}, FolderOrder::name).key};
 }
 
 ListSource subtree_source(const LibraryItems& items, Slot folder) {
@@ -454,11 +461,10 @@ OpenList open_list(const LibraryItems& items, const ListChoice& choice) {
   } else if (is_root && !view.scope().is_all()) {
     list.source = shared_folders_source(items);
   } else {
-    list.by_track = choice.by_track
-                        ? *choice.by_track
-                        : items.index().folders().has_track_order(items.store(), view.scope(), id);
-    list.source = folder_source(items, items.store().parent_within(id), list.by_track);
-    list.name = list.by_track ? "by track " : "by name ";
+    list.order = choice.order ? *choice.order
+                              : items.index().folders().order(items.store(), view.scope(), id);
+    list.source = folder_source(items, items.store().parent_within(id), list.order);
+    list.name = std::string("by ") + static_cast<char>(list.order) + ' ';
   }
   list.name.append(to_text(id)).append(sort_name(choice.sort));
   if (id == view_id(View::mix) || !choice.subject.is_zero()) {

@@ -44,6 +44,47 @@ TEST_F(LibraryViews, AFolderOfAnAlbumIsInDiscAndTrackOrderAndAMixIsInNameOrder) 
   EXPECT_EQ(list(id_at("mix")), "1|2");
 }
 
+CatalogueEntry photo_at(const std::string& path, std::int64_t taken_at_s) {
+  auto photo = entry_at(path, ItemKind::image);
+  photo.item.taken_at_s = taken_at_s;
+  return photo;
+}
+
+TEST_F(LibraryViews, AFolderOfDatedPhotosIsInOrderOfTimeUnlessTheyWereNumbered) {
+  // The photos are named in the order in which they were taken.
+  const std::vector<std::pair<std::vector<std::string>, std::string>> folders{
+      {{"IMG_9999", "DSC_0007", "IMG_0001"}, "IMG_9999|DSC_0007|IMG_0001"},
+      {{"IMG_0003", "IMG_0002", "IMG_0001"}, "IMG_0003|IMG_0002|IMG_0001"},
+      {{"Canon_9999", "Canon_0001", "Canon_0002"}, "Canon_9999|Canon_0001|Canon_0002"},
+      {{"101_9999", "100_0001", "100_0002"}, "101_9999|100_0001|100_0002"},
+      {{"30.06.1962", "01.07.1962", "02.07.1962"}, "30.06.1962|01.07.1962|02.07.1962"},
+      {{"Zoo", "3 goats", "Beach"}, "Zoo|3 goats|Beach"},
+      {{"Ben 1", "Ann 1", "Ben 2"}, "Ben 1|Ann 1|Ben 2"},
+      {{"02 Zoo", "IMG_0001", "01 Beach"}, "01 Beach|02 Zoo|IMG_0001"},
+      {{"10", "9", "1"}, "1|9|10"},
+      {{"002_IMG_0001", "001_IMG_0002"}, "001_IMG_0002|002_IMG_0001"},
+      {{"Rome 2019-0002", "Rome 2019-0001", "Map"}, "Map|Rome 2019-0001|Rome 2019-0002"},
+      {{"Trip (2)", "Trip (1)"}, "Trip (1)|Trip (2)"}};
+  std::int64_t time_s = 1'600'000'000;
+  for (const auto& [names, expected] : folders) {
+    const auto folder = std::to_string(time_s);
+    for (const auto& name : names) {
+      put({photo_at(std::string(folder).append("/").append(name).append(".jpg"), ++time_s)});
+    }
+    EXPECT_EQ(list(id_at(folder)), expected);
+  }
+}
+
+TEST_F(LibraryViews, PagesOfAFolderKeepTheirOrderWhenItsPhotosAreNoLongerMostlyDated) {
+  put({photo_at("t/c.jpg", 1), photo_at("t/b.jpg", 2), entry_at("t/a.jpg", ItemKind::image)});
+  const auto first = index.browse({id_at("t"), "", 1}, LibraryView(machine));
+  EXPECT_EQ(titles_in(first), "c");
+  put({entry_at("t/d.jpg", ItemKind::image), entry_at("t/e.jpg", ItemKind::image)});
+  EXPECT_EQ(titles_in(index.browse({id_at("t"), first.value().next, 9}, LibraryView(machine))),
+            "b|a|d|e");
+  EXPECT_EQ(list(id_at("t")), "a|b|c|d|e");
+}
+
 TEST_F(LibraryViews, NamesAreCollatedAndListsCanBeSorted) {
   put({track_at("Zoo.mp3", {"A"}), track_at("Äpfel.mp3", {"B"}), track_at("b 10.mp3", {"B"}),
        track_at("B 9.mp3", {"A"}), track_at("b.mp3", {"AB"})});
