@@ -36,18 +36,23 @@ bool is_photo_album(const LibraryItems& items, Ref ref) {
     return false;
   }
   // Entries outside the caller's scope count too, or a photo album could pass as a music playlist.
-  const auto& store = items.store();
-  bool has_slide = false;
-  for (const auto& id : items.playlist(ref).items) {
-    if (const auto slot = store.find(id); slot != no_slot) {
-      const auto& file = store.at(slot);
-      if (file.kind != ItemKind::image && film_facts(file).role != VideoRole::clip) {
-        return false;
+  // If all files are missing, what the home remembers of them decides.
+  for (const auto* store : {&items.store(), items.view().known()}) {
+    bool has_slide = false;
+    for (const auto& id : items.playlist(ref).items) {
+      if (const auto slot = store == nullptr ? no_slot : store->find(id); slot != no_slot) {
+        const auto& file = store->at(slot);
+        if (file.kind != ItemKind::image && film_facts(file).role != VideoRole::clip) {
+          return false;
+        }
+        has_slide = true;
       }
-      has_slide = true;
+    }
+    if (has_slide) {
+      return true;
     }
   }
-  return has_slide;
+  return false;
 }
 
 bool asks_for_music(const ListChoice& choice) {
