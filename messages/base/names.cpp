@@ -82,8 +82,8 @@ std::string name_key(std::string_view name) {
 }
 
 Result<void> check_new_name(std::string_view name) {
-  if (name.empty() || name.size() > limits::name_bytes_max) {
-    return Error{ErrorCode::value_invalid, "name must have 1 to 256 bytes"};
+  if (name.size() > limits::name_bytes_max) {
+    return Error{ErrorCode::value_invalid, "the name is too long: shorten it to 256 bytes"};
   }
   if (!is_utf8(name)) {
     return Error{ErrorCode::value_invalid, "name must be UTF-8: check the terminal's encoding"};
@@ -94,7 +94,7 @@ Result<void> check_new_name(std::string_view name) {
                  "pasting it"};
   }
   if (!has_visible_character(name)) {
-    return Error{ErrorCode::value_invalid, "name must have a visible character"};
+    return Error{ErrorCode::value_invalid, "the name is empty: type a name"};
   }
   return {};
 }

@@ -20,6 +20,12 @@ TEST(Names, LoseOuterSpacesAndInvisibleCharacters) {
   EXPECT_EQ(trimmed_name(" a  \u2764\ufe0f\u00a0"), "a  \u2764\ufe0f");
 }
 
+TEST(Names, ANameThatShowsNothingIsCalledEmpty) {
+  for (const auto* name : {"", "   ", "\u200b"}) {
+    EXPECT_EQ(check_new_name(name).error().detail, "the name is empty: type a name");
+  }
+}
+
 TEST(Names, NewOnesHoldNoControlsAndSomethingVisible) {
   const std::string right_to_left_override{'\xe2', '\x80', '\xae'};
   const std::string isolate{'\xe2', '\x81', '\xa7'};

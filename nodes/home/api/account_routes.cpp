@@ -1,6 +1,7 @@
 #include "nodes/home/api/account_routes.hpp"
 
 #include "actors/chain/account_chain.hpp"
+#include "messages/base/names.hpp"
 #include "messages/base/text.hpp"
 #include "messages/seal/identity.hpp"
 #include "nodes/common/account/other_devices.hpp"
@@ -80,7 +81,7 @@ http::Response change_device(const AccountCall& call, Change change) {
 http::Response rename_device(const AccountCall& call) {
   const auto body = body_of(call.request, {"name"});
   const auto name = body ? body.value().value("name", std::string()) : std::string();
-  const auto checked = body ? chain::check_name(name) : Result<void>(body.error());
+  const auto checked = body ? check_new_name(trimmed_name(name)) : Result<void>(body.error());
   return checked ? change_device(call,
                                  [&](const NodeId& device) {
                                    return client::RenameDevice{device, name};
