@@ -106,8 +106,9 @@ nlohmann::ordered_json plan_json(const home::Item& item, const PlaybackRequest& 
     download.is_background = true;
     json["segmentsUrl"] = urls.renditions_url(item) + "/index.json?" + film_query(download);
     // On an SDR screen, Apple's player refuses a variant that is marked as HDR. Given the media
-    // playlist, it tone-maps by itself.
-    if (takes_media_playlist && !asked.lists_subtitles && plan.rendition.copies_video &&
+    // playlist, it tone-maps by itself. Only a multivariant playlist leads it to subtitles.
+    const bool needs_subtitles = asked.lists_subtitles && plan.subtitles.track;
+    if (takes_media_playlist && !needs_subtitles && plan.rendition.copies_video &&
         item.details.picture.transfer != home::Transfer::sdr) {
       json["url"] = urls.renditions_url(item) + "/index.m3u8?" + film_query(plan.rendition);
     }

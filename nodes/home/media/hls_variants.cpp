@@ -201,14 +201,20 @@ std::string hls_variants(const home::Item& film, const home::Rendition& best,
                         group.empty() ? "" : ",SUBTITLES=\"subtitles\"", url_of(variant));
   };
   list(best);
-  if (encoding_of(film, best).copies_video) {
-    return text;  // Apple's player would take a converted variant even on a fast line.
-  }
   auto lower = best;
   lower.format = home::RenditionFormat::hls_segment;
   lower.copies_video = false;
   lower.copies_audio = false;
   lower.surround = home::Surround::stereo;
+  if (encoding_of(film, best).copies_video) {
+    // Apple's player would take a converted variant even on a fast line. But a receiver without HDR
+    // refuses the copy, and cannot be sent to the media playlist if it needs subtitles.
+    if (subtitles.is_wanted && film.details.picture.transfer != home::Transfer::sdr) {
+      lower.bitrate_max_kbps = capped(ladder_kbps.front(), best.bitrate_max_kbps);
+      list(lower);
+    }
+    return text;
+  }
   auto above_kbps = variant_rates(film, best).mean_kbps;
   for (const auto limit_kbps : ladder_kbps) {
     lower.bitrate_max_kbps = limit_kbps;

@@ -19,6 +19,7 @@ struct SubtitleListing {
                                              const home::Rendition& variant);
 
 /// Lists `best`, and if its picture is converted, lower qualities in H.264 and stereo AAC.
+/// A copied HDR picture is followed by one such variant in SDR, if subtitles are wanted.
 /// `url_of` names a media playlist. For a subtitle track it is given the format `webvtt`.
 [[nodiscard]] std::string hls_variants(const home::Item& film, const home::Rendition& best,
                                        const SubtitleListing& subtitles,

@@ -212,6 +212,18 @@ TEST(HlsVariants, ACopiedPictureHasNoConvertedVariant) {
   EXPECT_THAT(text, ::testing::EndsWith("\n0\n"));
 }
 
+TEST(HlsVariants, ACopiedHdrPictureWithSubtitlesAlsoComesInSdr) {
+  auto film = disc_rip({spoken("eng", "ac3", true)});
+  const auto copy = plan_playback(film, hls_browser()).rendition;
+  film.details.picture.transfer = home::Transfer::pq;
+  const auto url_of = [](const home::Rendition& variant) {
+    return std::string(variant.copies_video ? "copy" : "converted");
+  };
+  EXPECT_THAT(hls_variants(film, copy, {true}, url_of),
+              ::testing::ContainsRegex("RANGE=PQ.*\ncopy\n.*RANGE=SDR.*\nconverted\n$"));
+  EXPECT_THAT(hls_variants(film, copy, {}, url_of), ::testing::EndsWith("\ncopy\n"));
+}
+
 TEST(HlsVariants, LowerQualitiesFollowAConvertedPicture) {
   const auto text = hls_variants(
       disc_rip({spoken("eng", "ac3", true)}), {home::RenditionFormat::hls_segment}, {},
