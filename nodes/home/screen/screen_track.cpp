@@ -99,13 +99,16 @@ Track track_for(const Browser& browser, const NodeId& home, const home::Item& ca
   } else {
     track.offer = offer_of({browser, item, choices_for(item, wishes), from}, urls, json);
   }
-  if (item.kind == home::ItemKind::audio) {
-    auto described = gateway::item_json(item, urls);
-    for (const auto* name : {"lyricsUrl", "replayGain"}) {
-      if (described.contains(name)) {
-        json[name] = described[name];
-      }
+  auto described = gateway::item_json(item, urls);
+  for (const auto* name : {"lyricsUrl", "replayGain", "takenAt", "takenOffsetMinutes"}) {
+    if (described.contains(name)) {
+      json[name] = described[name];
     }
+  }
+  if (const auto caption = item.details.tag("caption"); !caption.empty()) {
+    json["caption"] = caption;
+  }
+  if (item.kind == home::ItemKind::audio) {
     json["inAlbum"] = wishes.is_within_album;
     if (!item.art_extension.empty() || !item.context.picture.is_zero()) {
       json["coverUrl"] = picture(cover_pixels);
