@@ -110,6 +110,8 @@ void Supervisor::keep_down(Slot& slot, Instant until, Instant now) {
 
 /// A death that was ordered is no failure, and asks for no back-off.
 void Supervisor::ended_by_order(Slot& slot) {
+  std::error_code ignored;
+  fs::remove(slot.plan.data / "starts", ignored);  // A server counts its crashes by this file.
   if (std::exchange(slot.loses_disk, false)) {
     empty_folder(slot.plan.data);
     begin_anew(slot.plan);

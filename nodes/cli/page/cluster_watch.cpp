@@ -48,13 +48,14 @@ Json finding_json(const health::Finding& finding, const seal::NodeList& nodes) {
 
 Json ClusterWatch::look() {
   auto answer = ask_server_overview(directories_[asked_]);
-  for (std::size_t tried = 1; !answer && tried < directories_.size(); ++tried) {
+  // If none answers, the round ends where it began, so that the error stays the same.
+  for (std::size_t tried = 0; !answer && tried < directories_.size(); ++tried) {
     asked_ = (asked_ + 1) % directories_.size();
     answer = ask_server_overview(directories_[asked_]);
   }
   if (!answer) {
-    return {{"error", "No directory on this machine answers. Start one of release 0.7 or later (" +
-                          answer.error().detail + ")."}};
+    return {{"error",
+             "No directory on this machine answers. Start one (" + answer.error().detail + ")."}};
   }
   auto shown = input::json_or_null<Json>(answer.value());
   const std::lock_guard lock(mutex_);
