@@ -156,8 +156,9 @@ void GrantFront::handle_public(const http::ExchangePtr& exchange) {
   }
 }
 
-void GrantFront::open_link(const std::string& token, const http::ExchangePtr& exchange) {
-  const auto answer = [this, token, exchange](const Result<Verified>& verified) {
+void GrantFront::open_link(const std::string& token, const http::ExchangePtr& exchange,
+                           bool has_waited) {
+  const auto answer = [this, token, exchange, has_waited](const Result<Verified>& verified) {
     const auto& request = exchange->request();
     if (request.path.starts_with("/s/") && (request.method == "GET" || request.method == "HEAD")) {
       if (verified) {
@@ -166,10 +167,12 @@ void GrantFront::open_link(const std::string& token, const http::ExchangePtr& ex
       auto page = app_page(request, verified ? 200 : link_problem(verified.error()).status);
       page.fields.set("x-robots-tag", "noindex");
       exchange->respond(std::move(page));
-    } else if (verified) {
-      serve(verified.value(), token, exchange);
-    } else {
+    } else if (!verified) {
       exchange->respond(link_problem(verified.error()));
+    } else if (has_waited ||
+               !watch_link(loop_, context_.library, verified.value(), token, exchange,
+                           [this, token, exchange] { open_link(token, exchange, true); })) {
+      serve(verified.value(), token, exchange);
     }
   };
   check_.ask(home::question_for(home::GrantKind::link, token), exchange->request(), answer);

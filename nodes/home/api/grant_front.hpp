@@ -23,7 +23,8 @@ class GrantFront {
   void handle_public(const http::ExchangePtr& exchange);
 
  private:
-  void open_link(const std::string& token, const http::ExchangePtr& exchange);
+  void open_link(const std::string& token, const http::ExchangePtr& exchange,
+                 bool has_waited = false);
   void open_login(const http::ExchangePtr& exchange);
   void serve(const Verified& verified, const std::string& capability,
              const http::ExchangePtr& exchange);

@@ -4,6 +4,7 @@
 #include "actors/access/grant_rules.hpp"
 #include "messages/base/names.hpp"
 #include "messages/base/result.hpp"
+#include "messages/base/text.hpp"
 #include "messages/directory/pairing_code.hpp"
 #include "nodes/common/http/problem.hpp"
 #include "nodes/common/http/uri.hpp"
@@ -13,6 +14,7 @@
 #include "nodes/home/api/json_body.hpp"
 #include "nodes/home/api/library_arguments.hpp"
 
+#include <algorithm>
 #include <fmt/format.h>
 #include <memory>
 #include <nlohmann/json.hpp>
@@ -148,9 +150,9 @@ void tell_revocation(CredentialCheck& check, const http::ExchangePtr& exchange) 
             });
 }
 
-/// LoginWatch is a long poll that ends as soon as its login does. Its timer or its question keeps
-/// it alive.
-struct LoginWatch {
+/// GrantWatch is a long poll that ends as soon as its login or link does, or its person's folders
+/// change. Its timer or its question keeps it alive.
+struct GrantWatch {
   static constexpr Millis check_period{1000};
   /// Reverse proxies give a request 60 s by default.
   static constexpr Millis wait_max{50'000};
@@ -158,25 +160,69 @@ struct LoginWatch {
   http::EventLoop& loop;
   media::MediaSource& library;
   NodeId home;
-  home::GrantId login;
-  http::ExchangePtr exchange;
+  home::GrantId grant;
+  std::string person = {};  ///< Empty: no folders are watched.
+  std::string scope = {};   ///< The digest of the person's folders that the browser knows.
+  std::function<void(bool has_ended, const std::string& scope)> end = {};
   Instant deadline = http::EventLoop::now() + wait_max;
   std::shared_ptr<void> timer = {};
 };
 
-void check_login_later(const std::shared_ptr<LoginWatch>& watch) {
-  const auto answer = [watch](const Result<home::AccessShown>& held) {
-    const bool has_ended = !held && held.error().code == ErrorCode::login_needed;
-    if (has_ended || http::EventLoop::now() >= watch->deadline) {
-      watch->exchange->respond(ok({{"signedIn", !has_ended}}));
+std::string scope_of(const std::string& person, const std::vector<home::Grant>& persons) {
+  const auto found = std::ranges::find(persons, person, &home::Grant::name);
+  if (found == persons.end()) {
+    return {};
+  }
+  std::string text;
+  for (const auto& ids : {found->folders, found->lost}) {
+    for (const auto& id : ids) {
+      text += to_text(id);
+    }
+  }
+  return short_digest(text);
+}
+
+void check_grant_later(const std::shared_ptr<GrantWatch>& watch) {
+  const auto conclude = [watch](bool has_ended, const std::string& scope) {
+    if (has_ended || scope != watch->scope || http::EventLoop::now() >= watch->deadline) {
+      watch->end(has_ended, scope);
     } else {
-      check_login_later(watch);
+      check_grant_later(watch);
     }
   };
-  watch->timer = watch->loop.after(LoginWatch::check_period, [watch, answer] {
+  const auto compare_folders = [watch, conclude](const Result<home::AccessShown>& persons) {
+    conclude(false, persons ? scope_of(watch->person, persons.value().grants) : watch->scope);
+  };
+  const auto answer = [watch, conclude, compare_folders](const Result<home::AccessShown>& held) {
+    if (held && !watch->person.empty()) {
+      watch->library.manage(watch->home, {home::ListGrants{home::GrantKind::person}},
+                            compare_folders);
+      return;
+    }
+    const auto code = held ? ErrorCode::none : held.error().code;
+    conclude(code == ErrorCode::login_needed || code == ErrorCode::item_gone, watch->scope);
+  };
+  watch->timer = watch->loop.after(GrantWatch::check_period, [watch, answer] {
     const auto running = std::move(watch->timer);
-    watch->library.manage(watch->home, {home::CheckGrant{watch->login}}, answer);
+    watch->library.manage(watch->home, {home::CheckGrant{watch->grant}}, answer);
   });
+}
+
+void begin_watch(GrantWatch wanted, const http::ExchangePtr& exchange) {
+  const auto watch = std::make_shared<GrantWatch>(std::move(wanted));
+  exchange->on_client_gone([weak = std::weak_ptr(watch)] {
+    if (const auto abandoned = weak.lock()) {
+      abandoned->deadline = {};
+      abandoned->timer.reset();
+    }
+  });
+  check_grant_later(watch);
+}
+
+/// The query of a GET of `path` that asks to wait.
+std::optional<http::Query> waiting_query(const http::Request& request, const std::string& path) {
+  auto query = request.path == path ? http::Query::parse(request.query) : std::nullopt;
+  return request.method == "GET" && query && query->find("wait") == "1" ? query : std::nullopt;
 }
 
 }  // namespace
@@ -256,21 +302,35 @@ void add_sign_in_routes(http::Router& router, CredentialCheck& check,
 
 bool watch_login(http::EventLoop& loop, media::MediaSource& library, const Verified& login,
                  const http::ExchangePtr& exchange) {
-  const auto& request = exchange->request();
-  const auto query =
-      request.path == session_path ? http::Query::parse(request.query) : std::nullopt;
-  if (request.method != "GET" || !query || query->find("wait") != "1") {
+  const auto query = waiting_query(exchange->request(), session_path);
+  if (!query) {
     return false;
   }
-  const auto watch = std::make_shared<LoginWatch>(
-      LoginWatch{loop, library, login.home, login.shown.grants.at(0).id, exchange});
-  exchange->on_client_gone([weak = std::weak_ptr(watch)] {
-    if (const auto abandoned = weak.lock()) {
-      abandoned->deadline = {};
-      abandoned->timer.reset();
+  const auto& grant = login.shown.grants.at(0);
+  const auto scope = query->find("scope");
+  const auto end = [exchange](bool has_ended, const std::string& now) {
+    SessionJson json{{"signedIn", !has_ended}};
+    if (!now.empty() && is_utf8(now)) {
+      json["scope"] = now;
     }
-  });
-  check_login_later(watch);
+    exchange->respond(ok(json));
+  };
+  begin_watch(
+      {loop, library, login.home, grant.id, scope ? grant.person : "", scope.value_or(""), end},
+      exchange);
+  return true;
+}
+
+bool watch_link(http::EventLoop& loop, media::MediaSource& library, const Verified& link,
+                const std::string& token, const http::ExchangePtr& exchange,
+                const std::function<void()>& then) {
+  if (link.shown.grants.empty() || !waiting_query(exchange->request(), "/api/v1/shared/" + token)) {
+    return false;
+  }
+  exchange->mark_authenticated();
+  begin_watch({loop, library, link.home, link.shown.grants.front().id, "", "",
+               [then](bool /*has_ended*/, const std::string& /*scope*/) { then(); }},
+              exchange);
   return true;
 }
 

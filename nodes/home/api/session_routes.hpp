@@ -29,10 +29,16 @@ using DescribeLogin = std::function<http::Response(const Verified&)>;
 void add_sign_in_routes(http::Router& router, CredentialCheck& check,
                         const DescribeLogin& describe);
 
-/// Takes GET /api/v1/session?wait=1, and answers when the login ends, or else after 50 s. Returns
-/// false for any other request. `library` is the home's own, and is not bound to the login.
+/// Takes GET /api/v1/session?wait=1, and answers when the login ends, when its person's folders
+/// differ from the parameter `scope`, or else after 50 s. Returns false for any other request.
+/// `library` is the home's own, and is not bound to the login.
 [[nodiscard]] bool watch_login(http::EventLoop& loop, media::MediaSource& library,
                                const Verified& login, const http::ExchangePtr& exchange);
+
+/// Likewise for GET /api/v1/shared/TOKEN?wait=1, which `then` answers when the wait is over.
+[[nodiscard]] bool watch_link(http::EventLoop& loop, media::MediaSource& library,
+                              const Verified& link, const std::string& token,
+                              const http::ExchangePtr& exchange, const std::function<void()>& then);
 
 /// Returns the value of the request's login cookie. At a LAN address, it is the one for `home`.
 [[nodiscard]] std::optional<std::string> login_cookie(const http::Request& request,
