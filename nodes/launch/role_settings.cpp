@@ -201,22 +201,8 @@ ConfigSources sources_of(const std::string& role) {
 
 Result<Settings> load_role_settings(const std::string& role, const ConfigSources& sources) {
   const auto schema = schema_of(role);
-  auto settings = load_settings(schema, sources);
-  if (!settings) {
-    return settings;
-  }
-  auto values = settings.value().all();
-  if (const auto joined = fs::path(settings.value().text("node.data")) / joined_file;
-      is_there(joined)) {
-    auto remembered = load_settings(schema, {{joined}, {}, {}, {}});
-    if (!remembered) {
-      return remembered;
-    }
-    for (auto& [name, value] : values) {
-      value = value.origin == "default" ? remembered.value().all().at(name) : value;
-    }
-  }
-  const Settings layered(std::move(values));
+  HEARTH_TRY_VALUE(settings, load_settings(schema, sources));
+  HEARTH_TRY_VALUE(layered, with_joined_settings(schema, settings));
   return role == "home" ? with_app_settings(layered) : layered;
 }
 

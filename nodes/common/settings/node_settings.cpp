@@ -135,4 +135,17 @@ Result<NodeOptions> node_options(const Settings& settings) {
   return options;
 }
 
+Result<Settings> with_joined_settings(const Schema& schema, const Settings& settings) {
+  const auto joined = std::filesystem::path(settings.text("node.data")) / joined_file;
+  if (!is_there(joined)) {
+    return settings;
+  }
+  HEARTH_TRY_VALUE(remembered, load_settings(schema, {{joined}, {}, {}, {}}));
+  auto values = settings.all();
+  for (auto& [name, value] : values) {
+    value = value.origin == "default" ? remembered.all().at(name) : value;
+  }
+  return Settings(std::move(values));
+}
+
 }  // namespace hearth::cli

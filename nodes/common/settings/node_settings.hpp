@@ -13,6 +13,9 @@ namespace hearth::cli {
 /// In the data folder of a home or gateway: the flags that were given with `--join`.
 inline constexpr const char* joined_file = "joined.toml";
 
+/// `settings` with the values of `joined_file` in place of defaults. Errors: those of reading it.
+[[nodiscard]] Result<Settings> with_joined_settings(const Schema& schema, const Settings& settings);
+
 /// The data folder of `role` where none is given.
 [[nodiscard]] std::string default_data(const std::string& role);
 

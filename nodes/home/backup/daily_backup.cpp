@@ -202,8 +202,10 @@ bool DailyBackup::pause(Millis time, const std::stop_token& stop) {
 }
 
 std::optional<std::string> DailyBackup::begin_if_due() {
+  // The backup of an empty home would only stand beside the one that its owner wants to restore.
+  const bool is_daily_due =
+      std::chrono::abs(wall_now() - saved_at_) >= backup_period && !awaits_folders(data_);
   const std::lock_guard lock(mutex_);
-  const bool is_daily_due = std::chrono::abs(wall_now() - saved_at_) >= backup_period;
   std::string prefix;
   if (std::exchange(is_asked_, false)) {
     prefix = manual_prefix;

@@ -100,6 +100,11 @@ bool is_home_folder(const fs::path& data) {
   return is_there(data / "media_folders") || (role && role.value() == "home");
 }
 
+bool awaits_folders(const fs::path& data) {
+  const auto folders = read_choice(data / "media_folders");
+  return is_there(data / "first_run") && folders && folders.value().empty();
+}
+
 std::vector<std::string> damaged_files(const fs::path& data) {
   std::vector<std::string> names;
   const auto note = [&names](const char* name, bool is_damaged) {

@@ -30,6 +30,9 @@ inline constexpr std::size_t home_file_bytes_max = std::size_t{1} << 20U;
 /// Whether `data` is the folder of a home, even if its file `role` is damaged.
 [[nodiscard]] bool is_home_folder(const std::filesystem::path& data);
 
+/// Whether the home in `data` is in its first run, and has no media folder yet.
+[[nodiscard]] bool awaits_folders(const std::filesystem::path& data);
+
 /// The names of the files without which the home in `data` cannot start, and that are damaged.
 [[nodiscard]] std::vector<std::string> damaged_files(const std::filesystem::path& data);
 

@@ -90,17 +90,15 @@ Result<void> check_folder(const fs::path& data) {
 }
 
 Result<Backup> find_backup(const RestoreWish& wish, const FolderSurvey& folder) {
-  const auto& home = folder.home;
+  const auto home = folder.is_unused ? std::nullopt : folder.home;
   if (std::error_code ignored; !wish.source.empty() && !fs::is_directory(wish.source, ignored)) {
     return read_backup(wish.source);
   }
-  if (const auto known = check_backup_folder(wish.data); !known && wish.source.empty()) {
-    return known.error();
-  }
+  HEARTH_TRY(wish.source.empty() ? check_backup_folder(wish.data) : Result<void>());
   auto folders = entries_of(wish.source);
   std::erase_if(folders,
                 [](const auto& each) { return !each.filename().native().starts_with("home-"); });
-  folders.push_back(wish.source);
+  folders.insert(folders.end(), {wish.source, wish.source / "backups"});
   auto listed = wish.source.empty() ? backups_of(wish.data) : list_backups(folders);
   if (wish.source.empty() && folder.is_sound()) {  // Its owner wants to go back in time.
     std::stable_partition(listed.begin(), listed.end(),
@@ -112,10 +110,11 @@ Result<Backup> find_backup(const RestoreWish& wish, const FolderSurvey& folder) 
     backup = first_good_backup(listed, std::nullopt);  // The caller explains whose it is.
   }
   if (!backup) {
-    return Error{ErrorCode::not_found,
-                 fmt::format("there is no good backup in {}: connect its disk or name a backup "
-                             "file, or keep only what is intact with --without-backup",
-                             place)};
+    return Error{
+        ErrorCode::not_found,
+        fmt::format("there is no good backup in {}: connect its disk or name a backup "
+                    "file{}",
+                    place, home ? ", or keep only what is intact with --without-backup" : "")};
   }
   const auto is_of_another = [&backup](const ListedBackup& each) {
     return each.header && each.header->home != backup->header.home;
@@ -250,8 +249,11 @@ class Restoration {
       adapt_to_new_folder(files);
       guard_renderers(files);
       tell_wide_choices(files);
-      replaced_.insert(replaced_.end(), {"standalone", "first_run", "token", cli::joined_file,
-                                         "invitation", "node_list_followed", backup_folder_file});
+      replaced_.insert(replaced_.end(), {"standalone", "first_run", cli::joined_file, "invitation",
+                                         "node_list_followed", backup_folder_file});
+      if (!folder_.is_unused) {  // The token of a first run is new, and its holder stays signed in.
+        replaced_.emplace_back("token");
+      }
     } else {
       std::erase_if(files, [this](const auto& file) { return !is_mended(file.first); });
       HEARTH_TRY(note_damaged_files(files));
@@ -335,7 +337,11 @@ class Restoration {
 
   void adapt_to_new_folder(HomeFiles& files) {
     if (!wish_.keeps_access && files.erase("token") != 0) {
-      told_.emplace_back("The API gets a new token. `hearth open` signs your browser in again.");
+      told_.emplace_back("The API has a new token. `hearth open` signs a browser in.");
+    }
+    if (const auto media = files.find("media_folders");
+        media != files.end() && !media->second.empty()) {
+      files.erase("first_run");  // A home makes its first backup before its setup has ended.
     }
     if (const auto chosen = files.find(backup_folder_file);
         chosen != files.end() && !chosen->second.empty() &&
@@ -364,8 +370,10 @@ class Restoration {
           "A backup has no manager of the account: see `hearth pair --help` and `hearth account "
           "recover --help`.");
     }
-    told_.push_back(
-        fmt::format("The home has moved here from {}. Never run both.", backup_->header.data));
+    told_.push_back(backup_->header.data == wish_.data
+                        ? "If a copy of this home is left elsewhere, never run both."
+                        : fmt::format("The home has moved here from {}. Never run both.",
+                                      backup_->header.data));
   }
 
   const RestoreWish& wish_;
@@ -400,7 +408,7 @@ Result<std::optional<Backup>> backup_for(const RestoreWish& wish, const FolderSu
   if (!backup) {
     return backup.error();
   }
-  if (folder.home && *folder.home != backup.value().header.home) {
+  if (folder.home && !folder.is_unused && *folder.home != backup.value().header.home) {
     return Error{ErrorCode::already_exists,
                  fmt::format("{} holds another home than the backup: move that folder aside, or "
                              "name a new one with --data",
@@ -415,6 +423,11 @@ Result<void> draw_id_salt(const fs::path& data) {
   const auto opened = HomeLog::open(data, storage::LogAccess::write);
   return opened ? opened.value()->append(home::store_id_salt(seal::random_id<ItemId>()))
                 : opened.error();
+}
+
+Result<fs::path> newest_backup_below(const fs::path& folder) {
+  HEARTH_TRY_VALUE(backup, find_backup({{}, folder}, {}));
+  return backup.path;
 }
 
 Result<Sentences> restore_home(const RestoreWish& wish) {

@@ -16,8 +16,13 @@ struct RestoreWish {
   bool is_without_backup = false;  ///< Only what is intact in `data` is kept.
 };
 
-/// Restores a stopped home, or moves one into a folder that has none. Nothing is changed unless the
-/// whole backup is intact. Returns sentences that tell the owner what has happened.
+/// The newest good backup in `folder`, or in its subfolders for backups.
+/// Errors: `not_found`, and `value_invalid` if it has those of several homes.
+[[nodiscard]] Result<std::filesystem::path> newest_backup_below(
+    const std::filesystem::path& folder);
+
+/// Restores a stopped home, or moves one into a folder that has none or an unused one. Nothing is
+/// changed unless the whole backup is intact. Returns sentences that tell the owner what happened.
 /// Errors: `in_use`, `wrong_role`, `already_exists` (another home), `not_found` (no good backup),
 /// `not_readable`, and those of `read_backup` and of writing.
 [[nodiscard]] Result<std::vector<std::string>> restore_home(const RestoreWish& wish);

@@ -1,5 +1,6 @@
 #include "nodes/home/backup/restore_plan.hpp"
 
+#include "nodes/common/settings/node_settings.hpp"
 #include "nodes/common/support/files/data_folder.hpp"
 #include "nodes/common/support/files/files.hpp"
 #include "nodes/common/support/text/time_text.hpp"
@@ -54,11 +55,18 @@ Result<FolderSurvey> survey_folder(const std::filesystem::path& data) {
       return whole.error();
     }
   }
+  const auto is_empty = [&folder](storage::StreamId stream) {
+    const auto last = folder.log->log().last_sequence(stream);
+    return last && last.value() == 0;
+  };
+  folder.is_unused = folder.is_sound() && awaits_folders(data) &&
+                     !is_there(data / cli::joined_file) && is_empty(trust_stream) &&
+                     is_empty(personal_stream) && is_empty(access_stream);
   return folder;
 }
 
 RestorePlan plan_restore(const FolderSurvey& folder, const std::optional<Backup>& backup) {
-  RestorePlan plan{backup && !continues_backup(folder, backup->header)};
+  RestorePlan plan{backup && (folder.is_unused || !continues_backup(folder, backup->header))};
   if (plan.is_move || !folder.log ||
       (backup && folder.log->log().last_batch() < backup->header.last_batch)) {
     return plan;

@@ -21,6 +21,8 @@ struct FolderSurvey {
   std::unique_ptr<HomeLog> log = {};        ///< Null if it cannot be read at all.
   bool is_complete = false;                 ///< The log has every acknowledged batch.
   std::set<storage::StreamId> intact = {};  ///< The streams that can be read to their end.
+  /// The home is in its first run and has stored nothing, so any backup may take its place.
+  bool is_unused = false;
 
   [[nodiscard]] bool is_log_sound() const { return is_complete && intact.size() == 4; }
   [[nodiscard]] bool is_sound() const { return is_log_sound() && damaged_files.empty(); }

@@ -16,6 +16,8 @@ class AppSettings final {
       : options_(std::move(options)), runner_(runner), setup_(setup) {}
 
   void add_routes(http::Router& router);
+  /// Call it between two nodes, when a restore has brought another home's settings.
+  void replace(const HomeOptions& options) { options_ = options; }
 
  private:
   [[nodiscard]] std::string fixed_by(const std::string& name) const;

@@ -325,7 +325,7 @@ class HomeNode::Impl {
       }
     };
     const auto add = add_routes_({address_.id, loop_, *source_, *backups_, lan_->dlna_server(),
-                                  folder_health_, observer_.ask_outside},
+                                  folder_health_, observer_.ask_outside, address_.token},
                                  local);
     outside_->add_routes(local, home::local_token());
     for_logins_.add_login_routes = [this, add](http::Router& router, const home::Grant& login) {

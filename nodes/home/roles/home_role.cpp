@@ -41,6 +41,9 @@ class HomeProcess final {
     told.is_busy = [this] { return setup_.status().is_busy(); };
     told.restored = [this](const Result<std::vector<std::string>>& report) {
       const auto& options = runner_.options();
+      if (setup_.status().folders.empty()) {
+        settings_.replace(options);
+      }
       setup_.on_restored(report, options.media, media_roots(options.node.data));
     };
     return told;

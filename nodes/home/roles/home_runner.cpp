@@ -1,9 +1,12 @@
 #include "nodes/home/roles/home_runner.hpp"
 
+#include "nodes/common/settings/node_settings.hpp"
+#include "nodes/common/support/files/files.hpp"
 #include "nodes/common/support/monitoring/logging.hpp"
 #include "nodes/common/support/program/companion_program.hpp"
 #include "nodes/common/support/text/endpoint_text.hpp"
 #include "nodes/common/support/text/time_text.hpp"
+#include "nodes/home/backup/home_files.hpp"
 #include "nodes/home/backup/restore.hpp"
 #include "nodes/home/roles/home_folder.hpp"
 #include "nodes/home/roles/new_program.hpp"
@@ -33,6 +36,19 @@ void set_http_flag(std::vector<std::string>& flags, const seal::Endpoint& addres
     flags.erase(given, given + 2);
   }
   flags.insert(flags.end(), {"--http", to_text(address)});
+}
+
+/// The options that a new start would give the restored home, on the ports of the `running` one.
+Result<HomeOptions> restored_options(const HomeOptions& running) {
+  HEARTH_TRY_VALUE(joined, with_joined_settings(home_schema(), running.settings));
+  HEARTH_TRY_VALUE(options, home_options_without_media(with_app_settings(joined)));
+  options.node = running.node;
+  options.http = running.http;
+  options.http_may_move = running.http_may_move;
+  options.token_file = running.token_file;
+  options.is_behind_gateway = running.is_behind_gateway;
+  options.service_flags = running.service_flags;
+  return options;
 }
 
 }  // namespace
@@ -166,8 +182,19 @@ void HomeRunner::restart_with(std::function<void(HomeOptions&)> change) {
 }
 
 void HomeRunner::restore(const std::filesystem::path& file) {
-  const auto& data = options_.node.data;
+  const auto data = options_.node.data;
+  const bool is_new = backup::awaits_folders(data);
   const auto report = backup::restore_home({data, file});
+  if (report && is_new) {
+    if (auto restored = restored_options(options_)) {
+      options_ = std::move(restored.value());
+    } else {
+      observer_.warning(restored.error().detail);
+    }
+    if (is_there(data / joined_file)) {
+      become_member();
+    }
+  }
   if (report) {
     logs::info("home.restored", "the home restarts from a backup");
     // A home that has run elsewhere since takes its small files from the backup too.

@@ -15,6 +15,7 @@
 #include "nodes/common/support/text/typed_duration.hpp"
 #include "nodes/home/roles/home_folder.hpp"
 #include "nodes/home/roles/https_settings.hpp"
+#include "nodes/home/setup/folder_answers.hpp"
 #include "storage/input/bounded_json.hpp"
 
 #include <algorithm>
@@ -342,6 +343,12 @@ Result<HomeOptions> home_options(const Settings& settings) {
         "at least one folder is needed: a new home starts as `hearth home --join "
         "INVITATION --account NAME --media FOLDER`, or without a server as "
         "`hearth home --standalone`, which lets you choose folders in the browser");
+  }
+  if (const auto& backups = options.value().backup_folder; !backups.empty()) {
+    if (const auto fit = setup::check_backups_outside(media, backups, setup::own_folders(data));
+        !fit) {
+      return setting_error(settings, "home.backup_folder", fit.error().detail);
+    }
   }
   return options;
 }

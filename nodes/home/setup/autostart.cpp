@@ -136,14 +136,6 @@ std::string own_unit_text() {
   return text && text.value().starts_with(own_mark) ? text.value() : "";
 }
 
-std::string shell_word(const std::string& word) {
-  std::string text = "'";
-  for (const char c : word) {
-    text += c == '\'' ? std::string("'\\''") : std::string(1, c);
-  }
-  return text + '\'';
-}
-
 /// Source: "EnvironmentFile=" in systemd.exec(5).
 std::string environment_text() {
   std::string text;
@@ -197,6 +189,14 @@ std::string autostart_unit(const std::vector<std::string>& command, bool is_syst
 }
 
 }  // namespace
+
+std::string shell_word(const std::string& word) {
+  std::string text = "'";
+  for (const char c : word) {
+    text += c == '\'' ? std::string("'\\''") : std::string(1, c);
+  }
+  return text + '\'';
+}
 
 const char* name_of(Autostart state) {
   constexpr std::array names{"unavailable", "off", "at-login", "on"};

@@ -43,6 +43,9 @@ void stop_unit();
 /// `https_proxy`. The unit keeps them.
 [[nodiscard]] std::vector<std::string> kept_variables();
 
+/// `word` in quotes, so that a shell takes it as it is.
+[[nodiscard]] std::string shell_word(const std::string& word);
+
 /// Has this program run as `hearth home ARGUMENTS` from the next boot on. If that home runs now,
 /// the unit waits for its end and then takes over. It blocks for seconds.
 /// Errors: `not_found` without systemd, `in_use` if somebody else wrote the unit, `value_invalid`

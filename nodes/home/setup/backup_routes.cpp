@@ -1,10 +1,12 @@
 #include "nodes/home/setup/backup_routes.hpp"
 
+#include "messages/base/text.hpp"
 #include "nodes/common/support/files/files.hpp"
 #include "nodes/common/support/text/time_text.hpp"
 #include "nodes/home/api/json_body.hpp"
 #include "nodes/home/backup/backup_folder.hpp"
 #include "nodes/home/backup/daily_backup.hpp"
+#include "nodes/home/backup/restore.hpp"
 #include "nodes/home/media/serve_archive.hpp"
 #include "nodes/home/setup/folder_answers.hpp"
 
@@ -56,24 +58,30 @@ bool refuses_setup_link(const http::ExchangePtr& exchange) {
   return exchange->request().is_lan;
 }
 
+/// Only such a home may become another one. The restore also checks that its log is empty.
+bool may_be_replaced(const SetupStatus& status) {
+  return status.is_first_run && status.folders.empty() && status.state != JoinState::done;
+}
+
 Result<fs::path> backup_to_restore(const std::string& typed, const SetupStatus& status,
                                    const NodeId& home) {
-  auto file = typed_path(typed, user_places().home);
-  if (!file) {
-    return Error{ErrorCode::value_invalid, file.error().detail};
+  HEARTH_TRY_VALUE(file, typed_path(typed, user_places().home));
+  std::error_code ignored;
+  if (status.is_first_run && fs::is_directory(file, ignored)) {
+    HEARTH_TRY_VALUE(newest, backup::newest_backup_below(file));
+    file = newest;
   }
-  if (std::error_code ignored; !fs::is_regular_file(file.value(), ignored)) {
+  if (!fs::is_regular_file(file, ignored)) {
     return Error{ErrorCode::value_invalid,
-                 folder_text(file.value()) + " is no file: give the path of a backup"};
+                 folder_text(file) + " is no file: give the path of a backup"};
   }
-  const auto read = backup::read_backup(file.value());
-  if (!read) {
-    return Error{ErrorCode::value_invalid, read.error().detail};
-  }
-  if (read.value().header.home != home) {
+  HEARTH_TRY_VALUE(read, backup::read_backup(file));
+  if (read.header.home != home && !may_be_replaced(status)) {
     return Error{ErrorCode::value_invalid,
-                 "this is a backup of another home: to move that home here, stop this one, move " +
-                     folder_text(status.data) + " aside, and run `hearth backup restore FILE`"};
+                 "this is a backup of another home: to put that home in the place of this one, "
+                 "stop Hearth, move " +
+                     folder_text(status.data) + " aside, and run `" +
+                     restore_command(status.data, file) + "`"};
   }
   return file;
 }
@@ -129,12 +137,17 @@ void BackupRoutes::choose_folder(const http::ExchangePtr& exchange) {
   };
   read_disk<fs::path>(
       disk_, exchange,
-      [typed = path_in_body(exchange->request()), data = status.data]() -> Result<fs::path> {
+      [typed = path_in_body(exchange->request()), status]() -> Result<fs::path> {
         if (!typed) {
           return typed.error();
         }
-        return typed.value().empty() ? data / "backups"
-                                     : folder_for_backups(typed.value(), user_places().home, data);
+        if (typed.value().empty()) {
+          return status.data / "backups";
+        }
+        HEARTH_TRY_VALUE(folder,
+                         folder_for_backups(typed.value(), user_places().home, status.data));
+        HEARTH_TRY(check_backups_outside(status.folders, folder, own_folders(status.data)));
+        return folder;
       },
       [this, exchange, choose](const fs::path& folder) {
         changes_.answer(exchange, [choose, folder] { return choose(folder); });
@@ -203,12 +216,16 @@ void BackupRoutes::restore(const http::ExchangePtr& exchange) {
   read_disk<fs::path>(
       verifier_, exchange,
       [typed = path_in_body(exchange->request()), status = setup_.status(), id = home_.id] {
-        return typed ? backup_to_restore(typed.value(), status, id) : typed.error();
+        auto file = typed ? backup_to_restore(typed.value(), status, id) : typed.error();
+        return file || !typed ? file : Error{ErrorCode::value_invalid, file.error().detail};
       },
       [this, exchange](const fs::path& file) {
+        nlohmann::ordered_json json{{"state", "working"}};
+        if (may_be_replaced(setup_.status())) {  // A browser's cookie ends with the home's keys.
+          json["loginUrl"] = "/login?token=" + percent_encoded(home_.token);
+        }
         const auto begun = setup_.restore(file);
-        exchange->respond(begun ? fresh_json({{"state", "working"}}, 202)
-                                : http::problem_of(begun.error()));
+        exchange->respond(begun ? fresh_json(json, 202) : http::problem_of(begun.error()));
       });
 }
 

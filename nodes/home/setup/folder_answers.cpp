@@ -3,6 +3,7 @@
 #include "nodes/common/http/uri.hpp"
 #include "nodes/home/api/api.hpp"
 #include "nodes/home/backup/backup_folder.hpp"
+#include "nodes/home/setup/autostart.hpp"
 #include "storage/input/bounded_json.hpp"
 
 #include <nlohmann/json.hpp>
@@ -59,6 +60,11 @@ http::Response refuse_fixed(const char* code, const std::string& fixed_by) {
   return http::problem(
       409, code,
       "this is set by " + fixed_by + ": change it there, or remove that setting to choose it here");
+}
+
+std::string restore_command(const std::filesystem::path& data, const std::filesystem::path& file) {
+  return "hearth backup restore " + (file.empty() ? "FILE" : shell_word(folder_text(file))) +
+         " --data " + shell_word(folder_text(data));
 }
 
 OwnFolders own_folders(const std::filesystem::path& data) {

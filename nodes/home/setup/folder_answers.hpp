@@ -44,6 +44,10 @@ void read_disk(DiskReader& disk, const http::ExchangePtr& exchange,
 /// The 409 `code` for a choice that the file or variable `fixed_by` makes.
 [[nodiscard]] http::Response refuse_fixed(const char* code, const std::string& fixed_by);
 
+/// The command that restores `file` into `data`. Without a file, it says FILE.
+[[nodiscard]] std::string restore_command(const std::filesystem::path& data,
+                                          const std::filesystem::path& file = {});
+
 /// The folders that the home in `data` keeps for itself.
 [[nodiscard]] OwnFolders own_folders(const std::filesystem::path& data);
 

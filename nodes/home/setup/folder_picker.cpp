@@ -327,7 +327,8 @@ Result<void> check_media_folder(const fs::path& folder, const OwnFolders& own) {
   const auto real = real_path(folder);
   const auto backups = real_path(own.backups);
   const bool is_data = is_within(real, real_path(own.data));
-  if (!is_data && !is_within(real, backups) && real != backups.parent_path()) {
+  const bool holds_chosen = own.backups != own.data / "backups" && is_within(backups, real);
+  if (!is_data && !is_within(real, backups) && !holds_chosen) {
     return {};
   }
   return Error{ErrorCode::value_invalid,
@@ -344,6 +345,23 @@ Result<fs::path> folder_for_backups(const std::string& typed, const fs::path& ho
                  "this is in the home's data folder: choose a folder on another disk"};
   }
   return folder;
+}
+
+Result<void> check_backups_outside(const Folders& media, const fs::path& chosen,
+                                   const OwnFolders& own) {
+  // The names come first, because a start must not wait for the disks of an unchanged choice.
+  if (chosen / "" == own.data / "backups" / "" || chosen / "" == own.backups.parent_path() / "" ||
+      real_path(chosen) == real_path(own.backups.parent_path())) {
+    return {};
+  }
+  for (const auto& folder : media) {
+    if (is_within(real_path(chosen), real_path(folder))) {
+      return Error{ErrorCode::value_invalid,
+                   "a backup holds the home's keys: choose a folder outside the media folder " +
+                       folder_text(folder)};
+    }
+  }
+  return {};
 }
 
 Folders suggested_roots() {

@@ -74,7 +74,7 @@ struct OwnFolders {
   std::filesystem::path backups;
 };
 
-/// Error: `value_invalid` if `folder` is in one of `own`, or is the one chosen for backups.
+/// Error: `value_invalid` if `folder` is in one of `own`, or holds the one chosen for backups.
 [[nodiscard]] Result<void> check_media_folder(const std::filesystem::path& folder,
                                               const OwnFolders& own);
 
@@ -82,6 +82,11 @@ struct OwnFolders {
 [[nodiscard]] Result<std::filesystem::path> folder_for_backups(const std::string& typed,
                                                                const std::filesystem::path& home,
                                                                const std::filesystem::path& data);
+
+/// Error: `value_invalid` if `chosen` is in one of `media`, unless backups go there already.
+[[nodiscard]] Result<void> check_backups_outside(const Folders& media,
+                                                 const std::filesystem::path& chosen,
+                                                 const OwnFolders& own);
 
 // The rest is for logins, which may use only what is below the `roots` once symlinks are resolved.
 // Anything else is `not_allowed`, whether it exists or not.

@@ -69,6 +69,9 @@ void HomeSetup::on_restored(const Result<std::vector<std::string>>& report, Fold
   const std::lock_guard lock(mutex_);
   status_.restore_state = report ? RestoreState::done : RestoreState::failed;
   status_.restore_report = report ? report.value() : std::vector{report.error().detail};
+  if (status_.folders.empty() && !folders.empty()) {
+    status_.is_first_run = false;
+  }
   status_.folders = std::move(folders);
   if (status_.roots_fixed_by.empty()) {
     status_.roots = std::move(roots);

@@ -7,6 +7,7 @@
 #include "nodes/common/support/network/outside_port.hpp"
 
 #include <functional>
+#include <string>
 
 namespace hearth::backup {
 class DailyBackup;
@@ -32,6 +33,7 @@ struct RunningHome {
   dlna::PermanentServer& dlna;
   const cli::HealthMonitor& health;  ///< Has the checks of its disk and its backups.
   const AskOutside& ask_outside;
+  std::string token;  ///< The local one.
 };
 
 using RouteAdder = std::function<void(http::Router&)>;

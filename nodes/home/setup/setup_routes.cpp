@@ -65,6 +65,7 @@ http::Response status_response(unsigned code, const SetupStatus& status,
   }
   if (is_remote) {
     json["remote"] = true;
+    json["restoreCommand"] = restore_command(status.data);
   }
   if (!status.folders_fixed_by.empty()) {
     json["foldersFixedBy"] = status.folders_fixed_by;

@@ -355,7 +355,7 @@ class PhonesTest(LanTest):
         self.pc.operate("stop")
         last_words = log.read_text()
         self.pc.operate("start")
-        self.assertIn("backup.made", last_words)
+        self.assertIn("node.stopping", last_words)
         self.assertTrue(log.with_name("home.previous.log").read_text().startswith(last_words))
 
 
