@@ -227,7 +227,7 @@ hearth_layer(machines FOLDER actors
     raft/progress.hpp raft/quorum.hpp raft/raft_effects.hpp raft/raft_log.hpp raft/raft_machine.hpp
     raft/raft_options.hpp raft/read_index.hpp raft/snapshot_transfer.hpp raft/write_queue.hpp
     relay/admission.hpp relay/browser_pairs.hpp relay/ejection.hpp
-    relay/line_watch.hpp relay/fair_shares.hpp
+    relay/line_watch.hpp relay/fair_shares.hpp relay/outdated_homes.hpp
     relay/parked_table.hpp relay/presence_reporter.hpp relay/relay_engine_machine.hpp
     relay/relay_machine.hpp relay/relay_ports.hpp relay/send_budget.hpp relay/share_limits.hpp
     relay/splice_rules.hpp relay/suspension_list.hpp relay/usage_outbox.hpp

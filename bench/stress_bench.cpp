@@ -7,7 +7,6 @@
 #include "messages/base/check.hpp"
 #include "messages/base/little_endian.hpp"
 #include "messages/envelope/codec.hpp"
-#include "messages/link/features.hpp"
 #include "messages/relay/relay_messages.hpp"
 #include "messages/seal/ticket.hpp"
 
@@ -158,7 +157,6 @@ class FullSuperPeer {
   }
 
   void attach(Home& home, Meter& meter) {
-    home.self.features = link::feature_idle;
     home.channel.emplace(home.self, link::Purpose::control,
                          link::Contact{self_.keys, Role::super_peer, "eu"});
     home.connection = server_->link.accepted(std::to_string(homes_.size()), at());

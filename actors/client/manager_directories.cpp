@@ -2,7 +2,6 @@
 
 #include "actors/client/manager_machine.hpp"
 #include "actors/runtime/placement.hpp"
-#include "messages/link/features.hpp"
 
 #include <range/v3/algorithm/find.hpp>
 
@@ -48,11 +47,6 @@ ManagerMachine::Effects ManagerMachine::step(const NodesListed& input, Instant /
 /// none was connected does not wait for one that stays lost.
 ManagerMachine::Effects ManagerMachine::step(const PeerUp& input, Instant now) {
   connected_.insert_or_assign(input.peer.node, input.peer.session);
-  if (input.peer.role == Role::directory && (input.peer.features & link::feature_service) != 0) {
-    serving_avatars_.insert(input.peer.node);
-  } else {
-    serving_avatars_.erase(input.peer.node);
-  }
   if (!directories_.empty() && input.peer.node == directories_.front()) {
     directory_ = 0;
   }
@@ -64,7 +58,6 @@ ManagerMachine::Effects ManagerMachine::step(const PeerDown& input, Instant /*no
   const auto lost = connected_.find(input.node);
   if (lost != connected_.end() && lost->second == input.session) {
     connected_.erase(lost);
-    serving_avatars_.erase(input.node);
     silent_.insert(input.node);
     if (directory() == input.node) {
       leave(directory_);

@@ -207,38 +207,14 @@ void ManagerMachine::rest(std::size_t directory, const Error& why, Effects& effe
 void ManagerMachine::send(std::uint64_t token, Question& question, Effects& effects) {
   ++question.tries;
   question.directory = directory_;
-  if (std::holds_alternative<directory::PutAvatar>(question.request) ||
-      std::holds_alternative<directory::FetchAvatar>(question.request)) {
-    return send_to_avatars(token, question, effects);
-  }
   auto head = header();
   head.request = question.command;
+  if (std::holds_alternative<directory::PutAvatar>(question.request) ||
+      std::holds_alternative<directory::FetchAvatar>(question.request)) {
+    head.to.actor = "avatars";
+  }
   ask(token, std::visit([&](const auto& request) { return pack(head, request); }, question.request),
       effects);
-}
-
-/// An older directory would close the session on these messages.
-void ManagerMachine::send_to_avatars(std::uint64_t token, Question& question, Effects& effects) {
-  const auto in_turn = directories_in_turn();
-  const auto to = std::find_if(in_turn.begin(), in_turn.end(),
-                               [this](const auto& id) { return serving_avatars_.contains(id); });
-  if (to != in_turn.end()) {
-    auto head = header();
-    head.to = {*to, "avatars"};
-    const auto packed = [&head](const auto& request) { return pack(head, request); };
-    ask(token, std::visit(packed, question.request), effects);
-    effects.asks.back().to = *to;
-    return;
-  }
-  const bool has_only_older = connected_.contains(directory()) && question.tries > 2;
-  if (has_only_older) {
-    question.trial = {Instant{}, ErrorCode::version_unsupported};
-    effects.timers.push_back({look_timer, Millis{0}});
-    return;
-  }
-  question.trial.why = ErrorCode::unreachable;
-  question.is_due = true;
-  rest(retry_period, effects);
 }
 
 void ManagerMachine::on_question(std::uint64_t token, const Answered& input, Effects& effects) {

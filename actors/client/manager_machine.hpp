@@ -106,7 +106,6 @@ class ManagerMachine {
   [[nodiscard]] Header header() const;
   void send(std::uint64_t token, Question& question, Effects& effects);
   /// Turns to a directory that serves avatars, or answers the question with an error.
-  void send_to_avatars(std::uint64_t token, Question& question, Effects& effects);
   void on_answer(const Answered& input, Effects& effects);
   void on_question(std::uint64_t token, const Answered& input, Effects& effects);
   void try_again(Effects& effects);
@@ -152,7 +151,6 @@ class ManagerMachine {
   std::vector<NodeId> directories_;
   std::size_t directory_ = 0;                  ///< Whom to ask now, modulo their number.
   std::map<NodeId, std::uint64_t> connected_;  ///< Sessions, by node.
-  std::set<NodeId> serving_avatars_;           ///< Those of `connected_` that announced it.
   Instant nearest_at_{};                       ///< When a command last had the nearest before it.
   bool is_patient_ = false;                    ///< The last answer was none.
   unsigned refusals_ = 0;                      ///< Rounds without one, of the directory asked now.

@@ -67,7 +67,7 @@ Result<Accepted> AccountGroup::take_bill(const Request& request, const ReportUsa
   if (has_news && !waits) {
     usage_.write(usage, appends);
   }
-  // Older super-peers know no suspension. On this answer they at least refuse new streams.
+  // On this answer a super-peer refuses new streams, even before it has heard of a suspension.
   if (standing.value().is_used_up() || standing.value().is_suspended) {
     HEARTH_PROBE(true, "directory: an account has used up its quota");
     return Error{ErrorCode::quota_exceeded, "the account has used up its quota"};

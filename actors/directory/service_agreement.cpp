@@ -1,7 +1,6 @@
 #include "actors/directory/service_agreement.hpp"
 
 #include "messages/envelope/codec.hpp"
-#include "messages/link/features.hpp"
 
 #include <algorithm>
 
@@ -59,8 +58,7 @@ ServiceAgreement::ServiceAgreement(const NodeId& self, std::shared_ptr<ServiceVi
       for_homes_(record_.edges, view_->certificates()) {}
 
 void ServiceAgreement::directory_up(const PeerInfo& peer) {
-  peers_.insert_or_assign(peer.node,
-                          Peer{peer.session, (peer.features & link::feature_agreement) != 0});
+  peers_.insert_or_assign(peer.node, Peer{peer.session});
   has_news_ = true;
 }
 
@@ -200,7 +198,7 @@ std::optional<ServiceAgreement::Proposal> ServiceAgreement::propose(
   const bool is_first = record_.edges.domain.empty();
   if (listed_ > 1) {
     // Wait longer to adopt a first domain while a directory has not reported: it may already have
-    // agreed on a domain, or run an older release that keeps no `ServiceRecord`.
+    // agreed on a domain.
     if (is_first) {
       return after(heard.size() == listed_ ? settle_time : settle_time_in_doubt);
     }
@@ -227,7 +225,7 @@ void ServiceAgreement::tell(Instant now, std::vector<Tell>& tells) {
   const bool is_due = now >= repeat_at_;
   repeat_at_ = is_due ? now + repeat_period : repeat_at_;
   for (auto& [id, peer] : peers_) {
-    if (peer.can_compare && (!std::exchange(peer.is_told, true) || is_due)) {
+    if (!std::exchange(peer.is_told, true) || is_due) {
       Header header;
       header.from = {self_, "accounts"};
       header.to = {id, "accounts"};

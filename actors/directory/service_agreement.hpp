@@ -65,7 +65,6 @@ class ServiceAgreement {
  private:
   struct Peer {
     std::uint64_t session = 0;
-    bool can_compare = false;
     bool is_silent = false;
     bool is_told = false;  ///< Whether the peer was sent our settings in this session.
     std::optional<CompareService> said = {};

@@ -4,24 +4,12 @@
 #include "actors/runtime/answer_header.hpp"
 #include "messages/base/result.hpp"
 #include "messages/envelope/codec.hpp"
-#include "messages/link/features.hpp"
 #include "messages/relay/relay_messages.hpp"
 
 #include <algorithm>
 #include <utility>
 
 namespace hearth::edge {
-namespace {
-
-bool takes_parked(const PeerInfo& server) {
-  return server.role == Role::super_peer && (server.features & link::feature_parking) != 0;
-}
-
-bool relays_names(const PeerInfo& server) {
-  return (server.features & link::feature_names) != 0;
-}
-
-}  // namespace
 
 Header BrowserDialMachine::header_to(const NodeId& node, const char* actor) const {
   Header header;
@@ -63,26 +51,19 @@ BrowserDialMachine::Effects BrowserDialMachine::step(const External& input, Inst
   return out;
 }
 
-/// Keeps the home connected to directories while it awaits the domain or has certificate results to
-/// report, or while its short URL is enabled and a server is too old to relay that setting.
+/// Keeps the home connected to directories while it awaits the domain or has ACME results to tell.
 void BrowserDialMachine::keep_directories(Effects& out) {
-  const bool is_relayed = !has_met_older_ && std::ranges::all_of(servers_, [](const auto& each) {
-    return relays_names(each.second);
-  });
-  const bool are_needed =
-      is_enabled_ && ((takes_name_ && !is_relayed) || !is_answered_ || !untold_.empty());
+  const bool are_needed = is_enabled_ && (!is_answered_ || !untold_.empty());
   if (std::exchange(keeps_directories_, are_needed) != are_needed) {
     out.link.emplace_back(KeepDirectories{are_needed});
   }
 }
 
 void BrowserDialMachine::tell_name(const PeerInfo& server, Effects& out) const {
-  if (server.role == Role::directory && (server.features & link::feature_edge) != 0) {
+  if (server.role == Role::directory || server.role == Role::super_peer) {
+    const auto* actor = server.role == Role::directory ? "accounts" : "relay";
     out.tells.push_back({server.node, link::TrafficClass::command,
-                         pack(header_to(server.node, "accounts"), description())});
-  } else if (server.role == Role::super_peer && relays_names(server)) {
-    out.tells.push_back({server.node, link::TrafficClass::command,
-                         pack(header_to(server.node, "relay"), description())});
+                         pack(header_to(server.node, actor), description())});
   }
 }
 
@@ -92,14 +73,12 @@ BrowserDialMachine::Effects BrowserDialMachine::step(const PeerUp& up, Instant /
     servers_.insert_or_assign(up.peer.node, up.peer);
   }
   if (up.peer.role == Role::directory) {
-    has_met_older_ = !relays_names(up.peer);
     pause_ = pause_first;
     ask_directory(out);
   }
   if (description().takes_name) {
     tell_name(up.peer, out);
   }
-  keep_directories(out);
   return out;
 }
 
@@ -107,15 +86,12 @@ BrowserDialMachine::Effects BrowserDialMachine::step(const PeerDown& down, Insta
   const auto server = servers_.find(down.node);
   Effects out;
   if (server != servers_.end() && server->second.session == down.session) {
-    if (takes_parked(server->second)) {
-      out.commands.emplace_back(link::ParkingWish{down.node, {}});
-    }
-    // Browsers' connections through this super-peer may outlive the session, so drain them.
     if (server->second.role == Role::super_peer) {
+      out.commands.emplace_back(link::ParkingWish{down.node, {}});
+      // Browsers' connections through this super-peer may outlive the session, so drain them.
       out.commands.emplace_back(WindDownBrowsers{down.node});
     }
     servers_.erase(server);
-    keep_directories(out);
   }
   return out;
 }
@@ -165,10 +141,6 @@ void BrowserDialMachine::ask_directory(Effects& out) {
     return;
   }
   const auto& directory = *directories[questions_++ % directories.size()];
-  if ((directory.features & link::feature_edge) == 0) {
-    out.commands.emplace_back(EdgeService{});
-    return ask_again(false, out);
-  }
   is_asking_ = true;
   tells_order_ = !untold_.empty();
   auto question = description();
@@ -214,7 +186,7 @@ void BrowserDialMachine::ask_again(bool has_edge, Effects& out) {
 /// Keeps idle data connections to `super_peer` ready, once a browser there has authenticated.
 void BrowserDialMachine::wish_parking(const PeerInfo& super_peer, Effects& out) const {
   const auto* listed = nodes_.find(super_peer.node);
-  if (listed != nullptr && takes_parked(super_peer)) {
+  if (listed != nullptr && super_peer.role == Role::super_peer) {
     out.commands.emplace_back(link::ParkingWish{
         super_peer.node, {{listed->data, seal::data_key(super_peer.exported)}}, true});
   }

@@ -97,7 +97,6 @@ class BrowserDialMachine {
   EdgeService service_;                   ///< The last known domain and port that browsers use.
   bool is_enabled_ = false;
   bool takes_name_ = false;
-  bool has_met_older_ = false;  ///< The last directory to connect cannot relay the short URL.
   bool is_asking_ = false;
   bool is_answered_ = false;        ///< A directory's answer was accepted since `EnableBrowsers`.
   bool keeps_directories_ = false;  ///< The link was last told to stay connected to directories.

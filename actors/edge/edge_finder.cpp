@@ -3,15 +3,13 @@
 #include "actors/edge/unpack_answer.hpp"
 #include "messages/edge/edge_messages.hpp"
 #include "messages/envelope/codec.hpp"
-#include "messages/link/features.hpp"
 
 #include <algorithm>
 
 namespace hearth::edge {
 
 EdgeFinder::Effects EdgeFinder::step(const PeerUp& up, Instant /*now*/) {
-  // A directory without `feature_films` closes the session of a client that sends `DescribeEdge`.
-  if (up.peer.role != Role::directory || (up.peer.features & link::feature_films) == 0) {
+  if (up.peer.role != Role::directory) {
     return {};
   }
   directory_ = up.peer.node;

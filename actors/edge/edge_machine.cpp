@@ -3,7 +3,6 @@
 #include "actors/edge/unpack_answer.hpp"
 #include "actors/runtime/placement.hpp"
 #include "messages/envelope/codec.hpp"
-#include "messages/link/features.hpp"
 
 #include <algorithm>
 #include <tuple>
@@ -113,7 +112,7 @@ EdgeMachine::Effects EdgeMachine::step(const NodesListed& listed, Instant /*now*
 EdgeMachine::Effects EdgeMachine::step(const PeerUp& up, Instant now) {
   Effects out;
   const auto* listed = config_.nodes.find(up.peer.node);
-  if (listed != nullptr && (up.peer.features & link::feature_edge) != 0) {
+  if (listed != nullptr) {
     // With no other server of this role connected, all may have restarted, so homes will reconnect.
     const auto has_its_role = [&up](const auto& each) {
       return each.first != up.peer.node && each.second.info.role == up.peer.role;
@@ -153,18 +152,15 @@ Header EdgeMachine::header_to(const PeerInfo& server) const {
 }
 
 /// Sends `IntroduceEdge`, which presents the edge's permit, where due. A server that refused is
-/// retried, as its node list may be old. It is also a periodic poll of servers that report faulty
-/// edges (`feature_troubles`), and of super-peers, which answer `stopping` while they drain.
+/// retried, as its node list may be old. It is also a periodic poll for the faulty edges that a
+/// server knows, and a super-peer answers it with `stopping` while it drains.
 void EdgeMachine::introduce(Instant now, Effects& out) {
   for (auto& [id, server] : servers_) {
-    const bool compares = (server.info.features & link::feature_troubles) != 0;
-    const bool is_wanted = !server.is_ready || server.info.role == Role::super_peer || compares;
     const bool is_in_doubt = fitness_.is_in_doubt(id);
     const auto pause = is_in_doubt ? EdgeFitness::pause_in_doubt : introduction_pause;
     if (server.introduction != 0) {
       fitness_.awaited(id, std::chrono::floor<Millis>(now - server.introduce_at), now);
-    } else if (is_wanted &&
-               (server.introduce_at == Instant{} || now >= server.introduce_at + pause)) {
+    } else if (server.introduce_at == Instant{} || now >= server.introduce_at + pause) {
       server.introduction = ++last_token_;
       server.introduce_at = now;
       const bool is_late = fitness_.is_late(id, now);
@@ -208,12 +204,10 @@ EdgeMachine::Effects EdgeMachine::step(const Answered& answer, Instant now) {
 }
 
 /// Polls directories for the domain that all edges serve, even if this edge's permit names another.
-/// Older directories are not asked: they would answer with the alphabetically first domain.
 void EdgeMachine::ask_for_domain(Instant now, Effects& out) {
   for (auto& [id, server] : servers_) {
-    const bool knows = server.is_ready && server.info.role == Role::directory &&
-                       (server.info.features & link::feature_agreement) != 0;
-    if (knows && server.domain_question == 0 && now >= server.ask_domain_at) {
+    if (server.is_ready && server.info.role == Role::directory && server.domain_question == 0 &&
+        now >= server.ask_domain_at) {
       server.domain_question = ++last_token_;
       server.ask_domain_at = now + domain_pause;
       out.asks.push_back({.token = last_token_,
@@ -343,10 +337,9 @@ bool EdgeMachine::serve(const RouteWanted& wanted, Instant now, Effects& out) {
   }
   if (server != nullptr) {
     routed_at_ = now;
-    out.commands.emplace_back(EdgeCommand(
-        RouteFound{wanted.browser, route->home, server->info.node, server->data,
-                   seal::data_key(server->info.exported),
-                   (server->info.features & link::feature_parking) != 0 && !server->is_draining}));
+    out.commands.emplace_back(
+        EdgeCommand(RouteFound{wanted.browser, route->home, server->info.node, server->data,
+                               seal::data_key(server->info.exported), !server->is_draining}));
     return true;
   }
   if (is_stale) {

@@ -22,7 +22,7 @@ struct NameFound {
 };
 
 /// NameLookups merges directories' answers on which home the short URL DOMAIN/NAME leads to. All
-/// are asked, as with older servers only one connected to the home knows that it allows the URL.
+/// are asked, so that one that is silent or has just restarted does not hide the home.
 class NameLookups {
  public:
   static constexpr std::size_t questions_max = 512;

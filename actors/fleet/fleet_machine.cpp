@@ -18,7 +18,7 @@ namespace {
 constexpr Timer absence_tick{1, Millis{1000}};
 
 /// Returns the signed node list without the attached history of root key changes, which a joining
-/// server has already downloaded and old releases cannot read.
+/// server has already downloaded.
 Bytes list_for_member(BytesView signed_list) {
   const auto plain = seal::split_root_changes(signed_list).list;
   return {plain.begin(), plain.end()};

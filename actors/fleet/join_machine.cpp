@@ -3,7 +3,6 @@
 #include "actors/fleet/fleet_machine.hpp"
 #include "messages/base/result.hpp"
 #include "messages/envelope/codec.hpp"
-#include "messages/link/features.hpp"
 #include "messages/seal/edge_permit.hpp"
 
 #include <algorithm>
@@ -57,10 +56,6 @@ JoinMachine::Effects JoinMachine::step(const PeerUp& up, Instant now) {
     return {};
   }
   directory->is_up = true;
-  if ((up.peer.features & link::feature_fleet) == 0) {
-    untried_.erase(directory);
-    note({ErrorCode::actor_unknown, "the directory is too old for join tokens"});
-  }
   return advance(now);
 }
 

@@ -19,8 +19,8 @@ struct Joined {
 /// proxy, until one does, and emits one result. It stores nothing, and verifies the answer with the
 /// root keys. All callers use the same order, which makes concurrent edits of the node list rare.
 ///
-/// Errors: the most informative refusal, or `unreachable`. A directory that is too old or accepts
-/// no tokens gives `actor_unknown`, and one with an older node list gives `sequence_moved`.
+/// Errors: the most informative refusal, or `unreachable`. A directory that accepts no tokens
+/// gives `actor_unknown`, and one with an older node list gives `sequence_moved`.
 class JoinMachine {
  public:
   using External = std::monostate;

@@ -2,7 +2,6 @@
 
 #include "actors/runtime/answer_header.hpp"
 #include "messages/envelope/codec.hpp"
-#include "messages/link/features.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -177,8 +176,8 @@ RosterMachine::Effects RosterMachine::step(const PeerUp& up, Instant now) {
   if (up.peer.role != Role::directory && up.peer.role != Role::super_peer) {
     return {};
   }
-  state_.loads.try_emplace(up.peer.node);  // Add it now, as older releases never report a load.
-  if (up.peer.role == Role::directory && (up.peer.features & link::feature_roster) != 0) {
+  state_.loads.try_emplace(up.peer.node);  // It counts from now on, before its first report.
+  if (up.peer.role == Role::directory) {
     directories_.insert_or_assign(up.peer.node, Directory{up.peer.session, now});
   }
   return shown(report(now));

@@ -42,6 +42,18 @@ HealthCheck check_directory(const LinkFacts& facts) {
   return check;
 }
 
+HealthCheck check_versions(const LinkFacts& facts) {
+  // A server that runs is tried again every few seconds, so after this time it is gone or unused.
+  constexpr Millis shown_for{60'000};
+  HealthCheck check{"version"};
+  for (const auto& [id, server] : facts.outdated) {
+    if (facts.now - server.rejected_at < shown_for) {
+      check.problems.push_back(outdated_problem(server, facts.list));
+    }
+  }
+  return check;
+}
+
 std::string_view store_remedy(ErrorCode error) {
   switch (error) {
     case ErrorCode::not_allowed: return "it refuses the credentials: check the key and its rights";
@@ -90,7 +102,8 @@ HealthChecks link_checks(const LinkFacts& facts) {
     expiry.gates_readiness = true;
   }
   HealthChecks all{
-      expiry, facts.role == Role::directory ? check_super_peers(facts) : check_directory(facts)};
+      expiry, check_versions(facts),
+      facts.role == Role::directory ? check_super_peers(facts) : check_directory(facts)};
   if (facts.role == Role::super_peer) {  // `group_findings` checks a directory's clock.
     auto& clock = all.emplace_back(HealthCheck{"clock"});
     if (is_clock_off(facts.clock_ahead)) {
@@ -98,6 +111,14 @@ HealthChecks link_checks(const LinkFacts& facts) {
     }
   }
   return all;
+}
+
+std::string outdated_problem(const link::OutdatedServer& server, const seal::NodeList& list) {
+  const auto* listed = list.find(server.node);
+  return fmt::format(
+      "{}{} ({:.8}) runs Hearth 0.7 or older, and is refused: its operator must upgrade it",
+      link::is_listed(server.role) ? name_of(server.role) : "edge",
+      listed == nullptr ? "" : " " + listed->region, to_text(server.node));
 }
 
 std::string clock_problem(Millis ahead) {
@@ -152,8 +173,7 @@ double relay_load(const relay::RelayCounts& counts, const relay::RelayLimits& li
   const auto share = [](std::size_t used, std::size_t limit) {
     return limit == 0 ? 0 : static_cast<double>(used) / static_cast<double>(limit);
   };
-  return std::max({share(counts.homes, limits.homes), share(counts.streams, limits.streams),
-                   share(counts.restless_homes, limits.restless_homes)});
+  return std::max(share(counts.homes, limits.homes), share(counts.streams, limits.streams));
 }
 
 HealthChecks relay_checks(const relay::RelayCounts& counts, double load) {

@@ -5,6 +5,7 @@
 #include "actors/edge/edge_machine.hpp"
 #include "actors/events/spool_machine.hpp"
 #include "actors/health/trends.hpp"
+#include "actors/link/link_output.hpp"
 #include "actors/relay/relay_ports.hpp"
 #include "actors/runtime/log_door.hpp"
 #include "messages/base/health_check.hpp"
@@ -30,11 +31,15 @@ struct LinkFacts {
   Millis clock_ahead{0};
   bool is_struck = false;
   bool needs_no_directory = false;
+  std::map<NodeId, link::OutdatedServer> outdated = {};
 };
 
 /// Checks that the node list is unexpired and has not dropped this node, that the servers which
-/// this role needs are connected, and, on a super-peer, that the clock is right.
+/// this role needs are connected and recent enough, and, on a super-peer, that the clock is right.
 [[nodiscard]] HealthChecks link_checks(const LinkFacts& facts);
+/// Names a server or edge that the link has rejected for its release, and says who must act.
+[[nodiscard]] std::string outdated_problem(const link::OutdatedServer& server,
+                                           const seal::NodeList& list);
 [[nodiscard]] std::string clock_problem(Millis ahead);
 
 /// LoadChecks holds the load checks of a directory or super-peer since its process started. They

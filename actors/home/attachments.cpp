@@ -77,13 +77,6 @@ bool Attachments::has_enough() const {
   return std::cmp_greater_equal(std::ranges::count_if(up_, stays), SuperPeerChoice::wanted);
 }
 
-bool Attachments::can_wake_home() const {
-  return std::ranges::any_of(attached_, [this](const auto& each) {
-    const auto peer = up_.find(each.first);
-    return peer != up_.end() && (peer->second.features & link::feature_idle) != 0;
-  });
-}
-
 std::vector<NodeId> Attachments::for_ticket() const {
   std::vector<NodeId> named;
   for (const auto& id : choice_.nearest_first()) {
@@ -101,7 +94,7 @@ HomeParking::SuperPeers Attachments::for_parking(const seal::NodeList& nodes) co
     const auto* listed = nodes.find(id);
     const auto peer = up_.find(id);
     if (listed != nullptr && peer != up_.end() && attached_.contains(id) &&
-        (peer->second.features & link::feature_parking) != 0 && !choice_.is_being_left(id)) {
+        !choice_.is_being_left(id)) {
       places.emplace_back(id, link::DataPlace{listed->data, seal::data_key(peer->second.exported)});
     }
   }

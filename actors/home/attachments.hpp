@@ -52,8 +52,6 @@ class Attachments {
   [[nodiscard]] bool is_settled() const {
     return choice_.is_settled() && attached_.size() == up_.size();
   }
-  /// Whether an attached super-peer can notify the home of account changes while it is dormant.
-  [[nodiscard]] bool can_wake_home() const;
   /// The attached super-peers to name in a ticket, the signed permission for a client to reach the
   /// home. One that the home is leaving is a last resort.
   [[nodiscard]] std::vector<NodeId> for_ticket() const;

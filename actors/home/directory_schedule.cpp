@@ -1,7 +1,5 @@
 #include "actors/home/directory_schedule.hpp"
 
-#include "messages/link/features.hpp"
-
 namespace hearth::home {
 
 void DirectorySchedule::down(const PeerDown& peer) {
@@ -13,11 +11,6 @@ void DirectorySchedule::down(const PeerDown& peer) {
 
 bool DirectorySchedule::is_connected_without_detour() const {
   return std::ranges::any_of(up_, [](const auto& each) { return !each.second.tunnelled; });
-}
-
-bool DirectorySchedule::wakes_homes(const NodeId& directory) const {
-  const auto peer = up_.find(directory);
-  return peer != up_.end() && (peer->second.features & link::feature_idle) != 0;
 }
 
 std::optional<NodeId> DirectorySchedule::current() const {

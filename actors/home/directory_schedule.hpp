@@ -43,8 +43,6 @@ class DirectorySchedule {
   void down(const PeerDown& peer);
   [[nodiscard]] bool is_connected() const { return !up_.empty(); }
   [[nodiscard]] bool is_connected_without_detour() const;
-  /// Whether `directory` is connected and can notify dormant homes of changes to their accounts.
-  [[nodiscard]] bool wakes_homes(const NodeId& directory) const;
 
   [[nodiscard]] std::optional<NodeId> current() const;
   /// Returns the nearest directory if it is connected but the home has failed over to another.

@@ -32,11 +32,10 @@ class Dormancy {
     must_hear_after_ = now + news_within;
     is_in_step_ = false;
   }
-  /// Call it when a directory has sent all events of the home's account. `wakes_homes` is whether
-  /// that directory can push later changes, which lets an unused home stop polling.
-  void heard(bool wakes_homes, Instant now) {
+  /// Call it when a directory has sent all events of the home's account.
+  void heard(Instant now) {
     is_fresh_ = true;
-    is_in_step_ = wakes_homes && now >= must_hear_after_;
+    is_in_step_ = now >= must_hear_after_;
   }
 
   [[nodiscard]] bool may_doze(Instant now) const {

@@ -233,7 +233,7 @@ void HomeMachine::on_page(const directory::ChainPage& page, const NodeId& from, 
   if (page.length >= known) {
     if (page.length <= trust_.chain().length()) {
       confirm_account(effects);
-      dormancy_.heard(directories_.wakes_homes(from), now);
+      dormancy_.heard(now);
     }
     devices_heard_ = now;
     lan_.heard(effects.appends);

@@ -459,7 +459,7 @@ void HomeMachine::review_dormancy(Instant now, HomeEffects& effects) {
       clock_.now() - dormancy_.dozed_at() <= refresh_period_max) {
     const auto& id = config_.self.id.bytes;
     directories_.ask_by(Question::chain, now + refresh_spread * (id[1] * 256 + id[2]) / 65'536);
-  } else if (!attachments_.can_wake_home()) {
+  } else if (attachments_.empty()) {  // Only a super-peer could wake it.
     dormancy_.expect_news(now);
     wake(now, effects);
   }

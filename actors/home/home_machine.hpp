@@ -27,6 +27,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -234,6 +235,7 @@ class HomeMachine {
   AccessMachine access_;
   RevocationLedger revocations_{config_.revocations};
   ClientSessions sessions_;
+  std::set<NodeId> outdated_;  ///< Trusted devices that last came with a release below the floor.
   ObjectRequests objects_;
   DirectAccess direct_;
   LanAdmission lan_;

@@ -110,7 +110,8 @@ struct EndStreams {
 };
 
 /// The directories, or a device, tell another history of the account than was verified, or one that
-/// only a later version can read: nothing new is trusted. Or the account was closed. For the log.
+/// only a later version can read: nothing new is trusted. Or the account was closed. Or, with
+/// `version_unsupported`, the device of that name is refused for its release. For the log.
 struct RaiseAlarm {
   Error why;
 };

@@ -116,6 +116,17 @@ void HomeMachine::on_client(const PeerInfo& peer, Instant now, HomeEffects& effe
     effects.link.emplace_back(DropPeer{peer.node, peer.session});
     return;
   }
+  // Without a session it gets no answer, stream or key. It stays connected, to be told why.
+  if (link::is_outdated(peer.features)) {
+    if (outdated_.insert(peer.node).second) {
+      const auto guest = trust_.find_guest(peer.node);
+      const auto* device = guest ? &guest->device : trust_.find(peer.node);
+      effects.commands.emplace_back(
+          RaiseAlarm{{ErrorCode::version_unsupported, device == nullptr ? "" : device->name}});
+    }
+    return;
+  }
+  outdated_.erase(peer.node);
   sessions_.add(peer);
   if (!peer.tunnelled) {  // Give the session's key to the listener for streams without a relay.
     static_cast<void>(direct_.show(sessions_, peer.session, effects.commands));
@@ -166,6 +177,9 @@ Result<Envelope> HomeMachine::answer(const Asker& asker, const Envelope& request
   }
   if (asker.role == Role::super_peer) {
     return answer_super_peer(asker, header.value(), request, now, effects);
+  }
+  if (outdated_.contains(asker.node)) {
+    return Error{ErrorCode::version_unsupported, "the device must be upgraded"};
   }
   if (!sessions_.has(asker.node)) {
     return Error{ErrorCode::not_allowed, "device is not trusted by this home"};

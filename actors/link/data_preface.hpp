@@ -32,7 +32,6 @@ inline constexpr std::size_t data_frame_bytes_max = 8U << 10U;  ///< Ciphertext,
 using DataKeyName = decltype(seal::DataKey::name);
 
 /// DeclinePair is a home's order in place of `AcceptStream`: it has lost that stream's connection.
-/// Only for a responder that announces `feature_parking`.
 struct DeclinePair {
   std::uint64_t pair = 0;
   friend bool operator==(const DeclinePair&, const DeclinePair&) = default;

@@ -1,7 +1,5 @@
 #include "actors/link/detour_policy.hpp"
 
-#include "messages/link/features.hpp"
-
 #include <algorithm>
 
 namespace hearth::link {
@@ -16,8 +14,8 @@ constexpr std::uint64_t detour_bit = std::uint64_t{1} << 63U;
 /// A super-peer's limit on one home's tunnels to directories: two in use, and two replacing them.
 constexpr std::ptrdiff_t detours_per_home_max = 4;
 
-bool takes_detours(const LinkSession& session, Role role) {
-  return session.peer && session.peer->role == role && (session.peer->features & feature_idle) != 0;
+bool is_with(const LinkSession& session, Role role) {
+  return session.peer && session.peer->role == role;
 }
 
 }  // namespace
@@ -36,7 +34,7 @@ const LinkSession* DetourPolicy::next_carrier(const LinkSession& tried) const {
   }
   const auto after = tried.via ? tried.via->session : 0;
   const auto found = std::find_if(sessions_.after(after), sessions_.end(), [](auto& each) {
-    return takes_detours(each.second, Role::super_peer);
+    return is_with(each.second, Role::super_peer);
   });
   return found == sessions_.end() ? nullptr : &found->second;
 }
@@ -73,7 +71,7 @@ bool DetourPolicy::admits(const TunnelEnd& end, const TunnelTable& tunnels) {
 }
 
 bool DetourPolicy::may_forward_to(const LinkSession& directory) const {
-  return takes_detours(directory, Role::directory) && directory.backlog() <= limits_.backlog_low;
+  return is_with(directory, Role::directory) && directory.backlog() <= limits_.backlog_low;
 }
 
 }  // namespace hearth::link

@@ -90,8 +90,8 @@ void HandshakeQueue::on_answered(Instant now) {
 }
 
 /// Returns a refused caller's retry delay, which ends just after the previous caller's. Past
-/// `return_after_max` it wraps to half of that, because homes of older releases ignore the delay,
-/// call again, and would push it ever higher.
+/// `return_after_max` it wraps to half of that, because callers that ignore the delay would
+/// push it ever higher.
 Millis HandshakeQueue::book(Line& line, Instant now) {
   HEARTH_PROBE(true, "link: a caller is told when to return");
   line.booked_until = std::max<Instant>(line.booked_until, now + return_after_least) +

@@ -41,6 +41,9 @@ class LinkCounters {
   /// The directories and super-peers with which the link has a session. Never null.
   using Servers = std::map<NodeId, Role>;
   std::atomic<std::shared_ptr<const Servers>> servers{std::make_shared<const Servers>()};
+  /// The last rejection of each server that has not come back upgraded. Never null.
+  using Outdated = std::map<NodeId, OutdatedServer>;
+  std::atomic<std::shared_ptr<const Outdated>> outdated{std::make_shared<const Outdated>()};
   /// A dormant home has left its directories, and has not failed to reach one since.
   std::atomic<bool> needs_no_directory = false;
   /// See `NodeListGossip::census`. Never null.

@@ -3,7 +3,10 @@
 #include "actors/link/authorization.hpp"
 #include "actors/link/link_machine.hpp"
 #include "messages/base/probe.hpp"
+#include "messages/edge/edge_messages.hpp"
+#include "messages/envelope/codec.hpp"
 #include "messages/envelope/header.hpp"
+#include "messages/seal/edge_permit.hpp"
 
 #include <utility>
 
@@ -12,6 +15,12 @@ namespace {
 
 bool has_several_super_peers(const seal::NodeList& list) {
   return std::ranges::count(list.nodes, Role::super_peer, &seal::ListedNode::role) > 1;
+}
+
+/// An edge connects as a client, and only its permit tells it from a gateway.
+bool introduces_edge(const Envelope& request, const NodeId& from, const seal::NodeList& nodes) {
+  const auto told = unpack<edge::IntroduceEdge>(request);
+  return told && seal::verify_edge_permit(told.value().permit, from, nodes);
 }
 
 }  // namespace
@@ -232,6 +241,10 @@ void LinkMachine::on_message(LinkSession& session, const FrameReceived& frame, c
     on_answer(session, header.correlation, std::move(envelope.value()), at.now);
     return;
   }
+  if (const auto& peer = *session.peer;
+      is_outdated(peer.features) && introduces_edge(envelope.value(), peer.node, nodes_)) {
+    return reject_outdated(session.number, {peer.node, peer.role, at.wall}, at);
+  }
   const auto verdict = judge(session, header.traffic, envelope.value());
   if (verdict.rejection) {
     reject(session.number, *verdict.rejection, at);
@@ -323,7 +336,7 @@ void LinkMachine::on_time(LinkSession& session, const FrameReceived& frame, cons
   const auto round = frame.header.correlation;
   if (frame.header.kind == FrameKind::time) {
     const auto wall = time_sync_.read_answer(round, frame.body, at.now);
-    if (wall && session.tells_time) {
+    if (wall && is_listed(session.peer->role)) {
       outputs_.emplace_back(PeerTime{session.number, *wall});
     }
   } else if (is_listed(self_.role) && is_clock_trusted_()) {

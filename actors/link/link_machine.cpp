@@ -25,8 +25,8 @@ LinkMachine::LinkMachine(LinkOptions options)
       defer_hello_(std::move(options.defer_hello)),
       limits_(options.limits),
       plan_(options.seed, !is_listed(self_.role)) {
-  self_.features = feature_floor | (signed_list().empty() ? 0 : feature_node_lists) |
-                   std::uint64_t{self_.release} << release_shift;
+  self_.features |= (signed_list().empty() ? 0 : feature_node_lists) | std::uint64_t{self_.release}
+                                                                           << release_shift;
   self_.binding = seal::bind_keys(self_.identity, self_.role);
 }
 
@@ -196,11 +196,7 @@ void LinkMachine::order(const LinkOrder& order, const LinkTime& at) {
     plan_.pace(pace->role, pace->spread);
     dial_due(at);
   } else if (const auto* wake = std::get_if<WakeHome>(&order)) {
-    if (self_.role == Role::super_peer) {
-      send_wake(wake->home, {});
-    } else {
-      send_wake(wake->super_peer, wake->home.view());
-    }
+    send_wake(wake->super_peer, wake->home.view());
   }
 }
 
@@ -247,8 +243,7 @@ void LinkMachine::dial_deferred(const LinkTime& at) {
 
 void LinkMachine::send_wake(const NodeId& to, BytesView body) {
   auto* session = sessions_.of_peer(to);
-  if (session != nullptr && (session->peer->features & feature_idle) != 0 &&
-      session->backlog() < limits_.backlog_low) {
+  if (session != nullptr && session->backlog() < limits_.backlog_low) {
     sender_.send(*session, {{.kind = FrameKind::wake}, {}, Bytes(body.begin(), body.end())});
   }
 }
@@ -377,8 +372,7 @@ void LinkMachine::sweep_idle(const LinkTime& at) {
     return;
   }
   for (auto& [number, session] : sessions_) {
-    if (session.peer && session.peer->role == Role::super_peer &&
-        (session.peer->features & feature_idle) != 0) {
+    if (session.peer && session.peer->role == Role::super_peer) {
       session.beats = true;
       sender_.send_control(session, FrameKind::beat, 0);
     }
@@ -420,7 +414,7 @@ void LinkMachine::ask_time(const LinkTime& at) {
     return;
   }
   for (auto& [number, session] : sessions_) {
-    if (session.tells_time) {
+    if (session.peer && is_listed(session.peer->role)) {
       sender_.send(session, *request);
     }
   }

@@ -195,6 +195,7 @@ class LinkMachine final {
   void judge_twins(LinkSession& old, const LinkTime& at);
   void take_over(std::uint64_t number, const LinkTime& at);
   void reject(std::uint64_t number, Rejection reason, const LinkTime& at);
+  void reject_outdated(std::uint64_t number, OutdatedServer server, const LinkTime& at);
   void drop(std::uint64_t number, const LinkTime& at);
   void forget(std::uint64_t number, bool tell_far_end, const LinkTime& at);
   void end_peer(const LinkSession& session, bool has_hung_up, const LinkTime& at);

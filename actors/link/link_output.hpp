@@ -81,10 +81,16 @@ struct Counted {
 struct Rejected {
   Rejection reason = Rejection::malformed;
 };
+/// A directory, super-peer or edge (`Role::client`) that was rejected for its release.
+struct OutdatedServer {
+  NodeId node;
+  Role role = Role::none;
+  WallTime rejected_at;
+};
 
 using LinkOutput =
     std::variant<OpenConnection, SendBytes, CloseConnection, PauseReading, ResumeReading, DeliverTo,
                  AnswerAsker, PeerUp, PeerDown, PeerTime, PeerHealth, NodesListed, AccountChanging,
-                 PeerBusy, IdentityTaken, Counted, Rejected>;
+                 PeerBusy, IdentityTaken, Counted, Rejected, OutdatedServer>;
 
 }  // namespace hearth::link

@@ -2,6 +2,7 @@
 
 #include "messages/base/ids.hpp"
 #include "messages/base/types.hpp"
+#include "messages/link/features.hpp"
 #include "messages/seal/identity.hpp"
 
 #include <cstdint>
@@ -20,7 +21,7 @@ struct LinkSelf {
   /// commands of a device do.
   std::uint64_t run = 0;
   Instant started{};
-  std::uint64_t features = 0;  ///< Announced in introductions; the link machine sets them.
+  std::uint64_t features = feature_floor;  ///< Announced; the link machine adds its own.
   std::optional<Signature> binding = {};  ///< Of its keys to its role. It saves signing that again.
   std::uint32_t release = 0;              ///< Of a home: see `release_shift`.
 };

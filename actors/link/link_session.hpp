@@ -47,7 +47,6 @@ struct LinkSession {
   std::optional<Instant> used_at;   ///< When it last carried a request that a user may wait for.
   std::optional<Instant> batch_at;  ///< On a slow line: when the next batch may leave.
   bool paused = false;
-  bool tells_time = false;         ///< The peer is a server that answers a `time_request`.
   bool awaits_keep_alive = false;  ///< It was pinged after a long rest, and has not answered.
   bool is_late = false;            ///< As in `PeerHealth`. Pongs tell the peer.
   bool finds_us_late = false;

@@ -143,6 +143,10 @@ void LinkMachine::on_proven(std::uint64_t number, const PeerProven& proven, cons
       (listed == nullptr || listed->keys != proven.keys || listed->role != proven.role)) {
     return reject(number, Rejection::identity, at);
   }
+  // Homes and gateways are refused later, by answers that they can show to their owners.
+  if (is_listed(proven.role) && is_outdated(proven.features)) {
+    return reject_outdated(number, {proven.node, proven.role, at.wall}, at);
+  }
   if (nodes_.find(proven.node) == nullptr && sessions_.is_crowded(session, proven.node)) {
     reject(number, Rejection::crowded, at);
     return;
@@ -182,13 +186,11 @@ void LinkMachine::on_proven(std::uint64_t number, const PeerProven& proven, cons
     idle_.on_directory_tried();
   }
   detector_.add(session);
-  if (self_.role == Role::directory && proven.role == Role::directory &&
-      (proven.features & feature_spares) != 0) {
+  if (self_.role == Role::directory && proven.role == Role::directory) {
     spares_.allow(number);
   }
   count(LinkCount::proven);
   outputs_.emplace_back(PeerUp{*session.peer});
-  session.tells_time = is_listed(proven.role) && (proven.features & feature_time) != 0;
   if ((proven.features & self_.features & feature_node_lists) != 0) {
     gossip_.add(number, proven.role,
                 self_.role == Role::super_peer && proven.role == Role::directory);
@@ -257,6 +259,11 @@ void LinkMachine::take_over(std::uint64_t number, const LinkTime& at) {
 void LinkMachine::reject(std::uint64_t number, Rejection reason, const LinkTime& at) {
   outputs_.emplace_back(Rejected{reason});
   drop(number, at);
+}
+
+void LinkMachine::reject_outdated(std::uint64_t number, OutdatedServer server, const LinkTime& at) {
+  outputs_.emplace_back(server);
+  reject(number, Rejection::version, at);
 }
 
 void LinkMachine::drop(std::uint64_t number, const LinkTime& at) {

@@ -234,9 +234,17 @@ void LinkShell::announce(const PeerUp& up) {
   up_[up.peer.node] = up.peer;
   parts_.counters->peers = up_.size();
   publish_server(up.peer, true);
+  if (!is_outdated(up.peer.features) && outdated_.erase(up.peer.node) > 0) {
+    parts_.counters->outdated = std::make_shared<const LinkCounters::Outdated>(outdated_);
+  }
   for (const auto& watcher : watchers_) {
     caf::anon_send(watcher, up);
   }
+}
+
+void LinkShell::announce(const OutdatedServer& server) {
+  outdated_[server.node] = server;
+  parts_.counters->outdated = std::make_shared<const LinkCounters::Outdated>(outdated_);
 }
 
 void LinkShell::publish_server(const PeerInfo& peer, bool is_up) const {

@@ -61,6 +61,7 @@ class LinkShell final {
   void deliver(DeliverTo& message);
   void answer(AnswerAsker& message);
   void announce(const PeerUp& up);
+  void announce(const OutdatedServer& server);
   void announce(const PeerDown& down);
   void announce(const PeerTime& time);
   void announce(const PeerHealth& health);
@@ -76,6 +77,7 @@ class LinkShell final {
   std::uint64_t asker_last_ = 0;
   std::vector<caf::actor> watchers_;
   std::map<NodeId, PeerInfo> up_;
+  LinkCounters::Outdated outdated_;
   std::vector<Instant> alarms_;  ///< Under way, the earliest last.
   RootCensus root_census_;       ///< As the counters have it.
 };

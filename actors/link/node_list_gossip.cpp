@@ -12,6 +12,7 @@ namespace hearth::link {
 namespace {
 
 constexpr std::size_t list_version_bytes = 24;
+/// Three counts, of which the last is unused and 0.
 constexpr std::size_t census_bytes = 12;
 /// A home normally connects to this many super-peers, each of which counts it.
 constexpr std::int64_t counts_per_home = 2;
@@ -52,20 +53,15 @@ bool NodeListGossip::on_version(std::uint64_t session, BytesView body, std::uint
   if (!has_census && body.size() != list_version_bytes) {
     return false;
   }
-  // A directory's first version frame shows whether it accepts counts of the homes that have the
-  // newest node list signing keys. Our earlier version frames left those out, so send another.
-  if (!peer.has_announced && to_report_.contains(session) && reported_ != RootCensus{}) {
-    to_announce_.insert(session);
-  }
   tally(peer, -1);
   peer.has_announced = true;
-  peer.generation = correlation == 0 ? std::nullopt : std::optional(correlation - 1);
+  peer.generation = std::max<std::uint64_t>(correlation, 1) - 1;
   const auto count_at = [&](std::size_t at) -> std::int64_t {
     return has_census ? get_le<std::uint32_t>(body.data() + list_version_bytes + at) : 0;
   };
-  peer.reported = {count_at(0), count_at(4), count_at(8)};
+  peer.reported = {count_at(0), count_at(4)};
   tally(peer, 1);
-  const Rank theirs{peer.generation.value_or(rank_.first),
+  const Rank theirs{peer.generation,
                     {get_le<std::uint64_t>(body.data()), get_le<std::uint64_t>(body.data() + 8),
                      WallTime(Millis(get_le<std::int64_t>(body.data() + 16)))}};
   if (theirs < rank_ && peer.sent < rank_) {
@@ -80,15 +76,13 @@ bool NodeListGossip::on_version(std::uint64_t session, BytesView body, std::uint
 }
 
 void NodeListGossip::tally(const Peer& peer, std::int64_t sign) {
-  const bool follows = peer.generation && *peer.generation >= rank_.first;
+  const bool follows = peer.generation >= rank_.first;
   if (peer.has_announced && peer.role == Role::home) {
     attached_.following += follows && rank_.first > 0 ? sign : 0;
-    attached_.behind += !follows && peer.generation ? sign : 0;
-    attached_.too_old += peer.generation ? 0 : sign;
+    attached_.behind += follows ? 0 : sign;
   } else if (peer.has_announced && is_listed(peer.role)) {
     heard_.following += sign * peer.reported.following;
     heard_.behind += sign * peer.reported.behind;
-    heard_.too_old += sign * peer.reported.too_old;
     heard_.servers += follows ? 0 : sign;
     super_peers_ += peer.role == Role::super_peer ? sign : 0;
   }
@@ -97,7 +91,7 @@ void NodeListGossip::tally(const Peer& peer, std::int64_t sign) {
 RootCensus NodeListGossip::census() const {
   const auto each = std::clamp<std::int64_t>(super_peers_, 1, counts_per_home);
   const auto homes = [each](std::int64_t counted) { return (counted + each - 1) / each; };
-  return {homes(heard_.following), homes(heard_.behind), homes(heard_.too_old), heard_.servers};
+  return {homes(heard_.following), homes(heard_.behind), heard_.servers};
 }
 
 Result<seal::NodeList> NodeListGossip::adopt(BytesView signed_list) {
@@ -123,8 +117,7 @@ Result<seal::NodeList> NodeListGossip::adopt(BytesView signed_list) {
 }
 
 OutFrame NodeListGossip::version_frame(std::uint64_t session) const {
-  const bool has_census =
-      reported_ != RootCensus{} && to_report_.contains(session) && peers_.at(session).generation;
+  const bool has_census = reported_ != RootCensus{} && to_report_.contains(session);
   const auto& [generation, version] = rank_;
   Bytes body(list_version_bytes + (has_census ? census_bytes : 0));
   put_le(body.data(), version.serial);
@@ -133,7 +126,6 @@ OutFrame NodeListGossip::version_frame(std::uint64_t session) const {
   if (has_census) {
     put_le(body.data() + list_version_bytes, static_cast<std::uint32_t>(reported_.following));
     put_le(body.data() + list_version_bytes + 4, static_cast<std::uint32_t>(reported_.behind));
-    put_le(body.data() + list_version_bytes + 8, static_cast<std::uint32_t>(reported_.too_old));
   }
   return {{.kind = FrameKind::list_version, .correlation = generation + 1}, {}, std::move(body)};
 }
@@ -156,10 +148,9 @@ std::vector<std::pair<std::uint64_t, OutFrame>> NodeListGossip::take_frames(Inst
     const auto session = behind_.extract(behind_.begin()).value();
     auto& peer = peers_.at(session);
     peer.sent = rank_;
-    // The chain of root key changes is sent only to peers that lack a change and can read it.
-    const auto list = peer.generation.value_or(rank_.first) < rank_.first
-                          ? BytesView(signed_list())
-                          : seal::split_root_changes(signed_list()).list;
+    // The chain of root key changes is sent only to peers that lack a change.
+    const auto list = peer.generation < rank_.first ? BytesView(signed_list())
+                                                    : seal::split_root_changes(signed_list()).list;
     burst_sent_ += list.size();
     frames.emplace_back(session,
                         OutFrame{{.kind = FrameKind::node_list, .traffic = TrafficClass::bulk},

@@ -59,9 +59,8 @@ class NodeListGossip {
   struct Peer {
     Role role = Role::none;
     bool has_announced = false;
-    /// How many root key changes the peer has announced. Empty before that, or for an old release.
-    std::optional<std::uint64_t> generation = {};
-    Rank sent = {};            ///< The version of the last node list sent to the peer.
+    std::uint64_t generation = 0;  ///< How many root key changes the peer has announced.
+    Rank sent = {};                ///< The version of the last node list sent to the peer.
     RootCensus reported = {};  ///< A super-peer's counts of homes with and without new root keys.
   };
 

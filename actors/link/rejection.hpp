@@ -11,7 +11,7 @@ namespace hearth::link {
 /// under exactly one reason; the names are label values of `hearth_link_rejected_total`.
 enum class Rejection : std::uint8_t {
   prelude,       ///< Not our protocol, or purpose and pattern do not belong together.
-  version,       ///< Another protocol version.
+  version,       ///< Another protocol version, or a server or edge below `feature_floor`.
   role,          ///< A role that may not be here, or not the one that the node list says.
   region,        ///< Meant for another region.
   identity,      ///< Not in the node list, struck from it, or not the peer that was expected.

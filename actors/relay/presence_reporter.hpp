@@ -49,7 +49,6 @@ class PresenceReporter {
   /// All that have arrived and not departed.
   [[nodiscard]] const std::set<NodeId>& homes() const { return homes_; }
   /// Those of them whose short address is on.
-  [[nodiscard]] const std::set<NodeId>& named() const { return named_; }
 
   struct Report {
     NodeId to;

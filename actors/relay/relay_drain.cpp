@@ -8,7 +8,6 @@
 #include "actors/relay/relay_machine.hpp"
 #include "messages/base/probe.hpp"
 #include "messages/envelope/codec.hpp"
-#include "messages/link/features.hpp"
 #include "messages/relay/relay_events.hpp"
 
 #include <range/v3/algorithm/count.hpp>
@@ -69,7 +68,7 @@ void RelayMachine::on_slow(const NodeId& client, const AccountId& account, Insta
     streaming.insert(each.account);
   }
   if (!ejection_.judge(std::move(streaming), now)) {
-    const auto directories = directories_with_suspensions();
+    const auto directories = connected_directories();
     if (!directories.empty() && now >= line_test_due_) {
       line_test_due_ = now + line_test_period;
       const auto distance = [this](const NodeId& id) { return peers_.at(id).info.round_trip; };
@@ -141,8 +140,7 @@ void RelayMachine::tell_to_leave(const NodeId& id, Peer& peer, Instant now, Effe
 void RelayMachine::release_edge(const NodeId& edge, Instant now, Effects& out) {
   for (const auto pair : browsers_.release_edge(edge, now)) {
     const auto& home = pairs_.at(pair).parties.home;
-    const auto* peer = attached(home);
-    if (peer != nullptr && (peer->info.features & link::feature_wind_down) != 0) {
+    if (attached(home) != nullptr) {
       out.tells.push_back({.to = home,
                            .traffic = link::TrafficClass::command,
                            .envelope = pack(header_to(home, "browsers"), LeaveRelay{pair})});

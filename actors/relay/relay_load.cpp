@@ -23,9 +23,8 @@ std::size_t share_of(std::size_t has, std::size_t takes) {
 }  // namespace
 
 std::uint16_t RelayMachine::load() const {
-  const auto most = std::max({share_of(presence_.homes().size(), limits_.homes),
-                              share_of(restless_homes_, limits_.restless_homes),
-                              share_of(pairs_.size(), limits_.streams)});
+  const auto most = std::max(share_of(presence_.homes().size(), limits_.homes),
+                             share_of(pairs_.size(), limits_.streams));
   return draining_ || is_ejected_ ? link::load_full : static_cast<std::uint16_t>(most);
 }
 

@@ -19,10 +19,6 @@ constexpr std::uint32_t tick_timer = 1;
 /// A ticket's end is acted upon within a second.
 constexpr Millis tick_interval{500};
 
-bool is_restless(const PeerInfo& home) {
-  return (home.features & link::feature_idle) == 0;
-}
-
 }  // namespace
 
 RelayMachine::RelayMachine(NodeId self, seal::NodeList nodes, const WallClock& clock,
@@ -103,7 +99,7 @@ RelayMachine::Effects RelayMachine::step(const TimerFired&, Instant now) {
   relieve(now, out);
   tell_load(out);
   report_presence(now, out);
-  review_names(out);
+  outdated_.release(now, out.replies);
   write_bills(out);  // also of streams that ended since the last tick
   tell_bills(now, out);
   ask_for_suspensions(now, out);
@@ -174,6 +170,7 @@ void RelayMachine::forget_session(const NodeId& node, Instant now, Effects& out)
     browsers_.abandon(node, peer.certified_until.has_value());
   }
   cut(browsers_.take_overdue(now), ErrorCode::unreachable, out);
+  outdated_.forget(node);
   edges_.forget(node, peer.info.session);
   // The link ends tunnels together with their session: only our own list is left to clear.
   for (auto own = standings_.lower_bound({node, NodeId{}});
@@ -191,7 +188,6 @@ void RelayMachine::forget_session(const NodeId& node, Instant now, Effects& out)
 void RelayMachine::note_departure(const NodeId& home, const Peer& peer) {
   if (peer.certified_until) {
     presence_.departed(home);
-    restless_homes_ -= is_restless(peer.info) ? 1 : 0;
   }
 }
 
@@ -223,7 +219,7 @@ RelayCounts RelayMachine::counts() const {
   for (const auto& [parties, standing] : standings_) {
     counts.tunnels += standing.tunnels.size();
   }
-  counts.restless_homes = restless_homes_;
+  counts.outdated_homes = outdated_.size();
   counts.streams = pairs_.size();
   counts.bills = usage_.open_bills();
   counts.streams_cut = streams_cut_;
@@ -244,6 +240,9 @@ RelayMachine::Effects RelayMachine::step(const Delivered& message, Instant now) 
   } else if (session_of(message) == nullptr) {
     done = Error{ErrorCode::unreachable, "the session is over"};
   } else if (header.value().kind == AttachHome::kind) {
+    if (outdated_.hold(message)) {
+      return out;
+    }
     done = attach(message);
     report_presence(now, out);
   } else if (header.value().kind == PresentTicket::kind) {
@@ -288,6 +287,9 @@ Result<void> RelayMachine::attach(const Delivered& message) {
   if (peer.info.role != Role::home) {
     return Error{ErrorCode::not_allowed, "only homes attach"};
   }
+  if (link::is_outdated(peer.info.features)) {
+    return outdated_.refuse(message.from);
+  }
   if (draining_ && !peer.certified_until) {
     return Error{ErrorCode::stopping, "this super-peer drains: attach to another one"};
   }
@@ -298,13 +300,8 @@ Result<void> RelayMachine::attach(const Delivered& message) {
   if (closed_.contains(certificate.value().account)) {
     return Error{ErrorCode::account_closed, "the home's account was deleted"};
   }
-  if (!peer.certified_until) {
-    const std::size_t restless = is_restless(peer.info) ? 1 : 0;
-    if (presence_.homes().size() >= limits_.homes ||
-        restless_homes_ + restless > limits_.restless_homes) {
-      return Error{ErrorCode::limit_reached, "homes of this super-peer"};
-    }
-    restless_homes_ += restless;
+  if (!peer.certified_until && presence_.homes().size() >= limits_.homes) {
+    return Error{ErrorCode::limit_reached, "homes of this super-peer"};
   }
   peer.certified_until = certificate.value().not_after;
   peer.account = certificate.value().account;
@@ -327,8 +324,7 @@ Result<void> RelayMachine::present_ticket(const Delivered& message, Instant now,
     on_slow(message.from, home->account, now, out);
   }
   // The ticket stands either way. The refusal stops the client's small objects, which are free.
-  const bool fetches_objects = (client.features & link::feature_small) != 0;
-  return home != nullptr && fetches_objects ? check_quota(*home) : Result<void>();
+  return home != nullptr ? check_quota(*home) : Result<void>();
 }
 
 Result<void> RelayMachine::introduce_edge(const Delivered& message, Instant now, Effects& out) {

@@ -9,6 +9,7 @@
 #include "actors/relay/browser_pairs.hpp"
 #include "actors/relay/ejection.hpp"
 #include "actors/relay/line_watch.hpp"
+#include "actors/relay/outdated_homes.hpp"
 #include "actors/relay/presence_reporter.hpp"
 #include "actors/relay/relay_ports.hpp"
 #include "actors/relay/suspension_list.hpp"
@@ -128,7 +129,6 @@ class RelayMachine {
   Result<void> present_ticket(const Delivered& message, Instant now, Effects& out);
   Result<void> introduce_edge(const Delivered& message, Instant now, Effects& out);
   Result<void> take_name(const Delivered& message);
-  void review_names(Effects& out);
   Result<void> take_vouch(const Delivered& message, Effects& out);
 
   void on(const TunnelOffer& offer, const Answered& answer, Instant now, Effects& out);
@@ -191,7 +191,7 @@ class RelayMachine {
 
   // ---- suspension ----
 
-  [[nodiscard]] std::vector<NodeId> directories_with_suspensions() const;
+  [[nodiscard]] std::vector<NodeId> connected_directories() const;
   void ask_for_suspensions(Instant now, Effects& out);
   void on(const SuspensionsAsked& asked, const Answered& answer, Instant now, Effects& out);
   [[nodiscard]] Result<void> check_suspension(const PeerInfo& client, const NodeId& home) const;
@@ -216,12 +216,10 @@ class RelayMachine {
   Instant line_test_due_{};
   bool is_ejected_ = false;  ///< As of the last tick or report.
   bool draining_ = false;
-  bool are_directories_older_ = false;  ///< Those that are connected all lack `feature_names`.
   std::size_t peers_to_tell_ = 0;  ///< The most that it has had since it began to send them away.
   Instant drain_ends_{};  ///< Then what has not moved is cut. After a restart nothing is left.
   std::size_t streams_cut_ = 0;
   std::uint16_t load_told_ = 0;
-  std::size_t restless_homes_ = 0;
   Instant overdue_at_{};  ///< No ticket ends before, and certificates are looked at again.
   std::uint64_t next_token_ = 1;
   std::uint64_t next_tunnel_ = 1;
@@ -230,6 +228,7 @@ class RelayMachine {
   std::map<ClientAndHome, Standing> standings_;
   std::map<PairId, Stream> pairs_;
   std::map<NodeId, std::size_t> streams_by_node_;  ///< Of clients and of homes.
+  OutdatedHomes outdated_;
   EdgeSessions edges_;
   BrowserPairs browsers_;
   std::map<std::uint64_t, Pending> pending_;

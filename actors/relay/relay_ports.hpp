@@ -34,8 +34,6 @@ struct BrowserLimits {
 /// What one super-peer puts up with. Counts at one moment.
 struct RelayLimits {
   std::size_t homes = 20'000;
-  /// Of these, homes of releases that ping every 2 s, and so take five times the processor.
-  std::size_t restless_homes = 20'000;
   std::size_t streams = 8192;
   std::size_t standing_per_client = 64;  ///< Homes that one client holds a ticket for.
   std::size_t tunnels_per_standing = 4;  ///< Of one client to one home: the oldest gives way.
@@ -91,7 +89,7 @@ struct RelayCounts {
   std::size_t tunnels = 0;
   std::size_t streams = 0;         ///< Open, or waiting for the home.
   std::size_t bills = 0;           ///< That accounts' groups have not counted.
-  std::size_t restless_homes = 0;  ///< See `RelayLimits`.
+  std::size_t outdated_homes = 0;  ///< See `OutdatedHomes`.
   bool is_ejected = false;         ///< See `Ejection`.
   std::size_t suspended_accounts = 0;
   std::size_t streams_cut = 0;  ///< By the last drain, when its time was over.

@@ -5,7 +5,6 @@
 #include "messages/base/probe.hpp"
 #include "messages/edge/edge_messages.hpp"
 #include "messages/envelope/codec.hpp"
-#include "messages/link/features.hpp"
 #include "messages/relay/relay_events.hpp"
 
 #include <algorithm>
@@ -90,9 +89,6 @@ Result<void> RelayMachine::admit_browser(const OpenWanted& wanted, Effects& out)
   const auto home = payer_for(open.home);
   if (!home) {
     return home.error();
-  }
-  if ((home.value()->info.features & link::feature_edge) == 0) {
-    return Error{ErrorCode::home_outdated, "the home serves no browsers"};
   }
   const auto pair = next_pair();
   const auto& account = home.value()->account;
@@ -232,7 +228,7 @@ void RelayMachine::end_overdue(Instant now, Effects& out) {
 
 /// Only a peer that could open or accept a stream now may hold a place.
 bool RelayMachine::may_park(const NodeId& id, const Peer& peer, Instant now) const {
-  if (draining_ || (peer.info.features & link::feature_parking) == 0 || suspended_.has(id)) {
+  if (draining_ || suspended_.has(id)) {
     return false;
   }
   if (peer.info.role == Role::home) {
@@ -299,27 +295,6 @@ Result<void> RelayMachine::take_name(const Delivered& message) {
     presence_.arrived(message.from, peer.takes_name);
   }
   return {};
-}
-
-/// After a rollback, directories know a short address only from a session with its home. Dormant
-/// homes must call them to find that out.
-void RelayMachine::review_names(Effects& out) {
-  bool are_older = false;
-  for (const auto& id : presence_.directories()) {
-    const auto peer = peers_.find(id);
-    if (peer == peers_.end()) {
-      continue;
-    }
-    are_older = (peer->second.info.features & link::feature_names) == 0;
-    if (!are_older) {
-      break;
-    }
-  }
-  if (!std::exchange(are_directories_older_, are_older) && are_older) {
-    for (const auto& home : presence_.named()) {
-      out.link.emplace_back(WakeHome{self_, home});
-    }
-  }
 }
 
 void RelayMachine::report_presence(Instant now, Effects& out) {

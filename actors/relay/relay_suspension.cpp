@@ -3,26 +3,20 @@
 
 #include "actors/relay/relay_machine.hpp"
 #include "messages/envelope/codec.hpp"
-#include "messages/link/features.hpp"
 
 #include <iterator>
 #include <utility>
 
 namespace hearth::relay {
 
-std::vector<NodeId> RelayMachine::directories_with_suspensions() const {
-  std::vector<NodeId> directories;
-  for (const auto& id : presence_.directories()) {
-    const auto peer = peers_.find(id);
-    if (peer != peers_.end() && (peer->second.info.features & link::feature_service) != 0) {
-      directories.push_back(id);
-    }
-  }
+std::vector<NodeId> RelayMachine::connected_directories() const {
+  auto directories = presence_.directories();
+  std::erase_if(directories, [this](const NodeId& id) { return !peers_.contains(id); });
   return directories;
 }
 
 void RelayMachine::ask_for_suspensions(Instant now, Effects& out) {
-  const auto directories = directories_with_suspensions();
+  const auto directories = connected_directories();
   if (const auto request = directories.empty() ? std::nullopt : suspended_.due(now)) {
     const auto to = choose_directory(directories, suspended_.failures());
     ask(SuspensionsAsked{},
@@ -50,9 +44,7 @@ Result<void> RelayMachine::check_suspension(const PeerInfo& client, const NodeId
   if (!is_suspended({client.node, home})) {
     return {};
   }
-  const bool knows_code = (client.features & link::feature_service) != 0;
-  return Error{knows_code ? ErrorCode::account_suspended : ErrorCode::not_allowed,
-               "the account is suspended"};
+  return Error{ErrorCode::account_suspended, "the account is suspended"};
 }
 
 /// Whether the client, the home, or the account in the home's certificate is suspended. The account

@@ -16,22 +16,13 @@ constexpr int missed_by_chance = 20;
 /// A healthy edge handles this many connections a second, so such a load never excuses slowness.
 constexpr std::uint64_t calls_of_any_edge = 20;
 
-/// Returns the percentage of an edge's own polls and probes of servers that were late or failed.
-/// Older releases do not report it, so it is estimated from the fault that they name.
-int missed_percent_of(const edge::IntroduceEdge& report) {
-  if (report.missed_percent > 0 || !is_fault(report.trouble)) {
-    return report.missed_percent;
-  }
-  return report.trouble == edge::Trouble::no_directory ? edge::missed_without_directories : 100;
-}
-
 /// Whether the edge proxy `one` is clearly less healthy than `other`. Slowness is excused at
 /// well over twice the load: that would overwhelm `other` too, and anybody can cause such a load.
 bool is_worse(const edge::IntroduceEdge& one, const edge::IntroduceEdge& other) {
   const bool is_loaded = one.calls_per_s > 2ULL * other.calls_per_s + calls_of_any_edge;
   return is_fault(one.trouble) && !other.is_leaving &&
          !(one.trouble == edge::Trouble::late && is_loaded) &&
-         missed_percent_of(one) >= 3 * missed_percent_of(other) / 2 + missed_by_chance;
+         one.missed_percent >= 3 * other.missed_percent / 2 + missed_by_chance;
 }
 
 }  // namespace

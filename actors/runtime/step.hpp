@@ -8,6 +8,7 @@
 #include "messages/base/result.hpp"
 #include "messages/base/types.hpp"
 #include "messages/envelope/envelope.hpp"
+#include "messages/link/features.hpp"
 #include "messages/link/frame.hpp"
 #include "messages/seal/node_list.hpp"
 #include "messages/seal/noise.hpp"
@@ -40,11 +41,11 @@ struct PeerInfo {
   bool tunnelled = false;
   WallTime wall;  ///< The peer's clock, as its introduction told it.
   seal::HandshakeHash handshake_hash{};
-  seal::SecretKey exported;    ///< Master for keys of this session.
-  std::string source = {};     ///< Address that it came from, or that of `DialHome`; else empty.
-  Millis round_trip{0};        ///< To the peer and back, in the handshake.
-  std::uint16_t load = 0;      ///< Of a super-peer, when the session began: of `link::load_full`.
-  std::uint64_t features = 0;  ///< The `link::feature_*` bits that it announced.
+  seal::SecretKey exported;  ///< Master for keys of this session.
+  std::string source = {};   ///< Address that it came from, or that of `DialHome`; else empty.
+  Millis round_trip{0};      ///< To the peer and back, in the handshake.
+  std::uint16_t load = 0;    ///< Of a super-peer, when the session began: of `link::load_full`.
+  std::uint64_t features = link::feature_floor;  ///< What it announced.
 };
 
 // ---- inputs ----

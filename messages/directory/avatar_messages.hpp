@@ -1,6 +1,6 @@
 #pragma once
 // The pictures of accounts. Devices have no credentials for the store, so they go through the actor
-// "avatars" of a directory that announces `link::feature_service`.
+// "avatars" of a directory.
 
 #include "messages/base/ids.hpp"
 #include "messages/base/types.hpp"

@@ -39,7 +39,7 @@ struct ServiceRecord {
   friend bool operator==(const ServiceRecord&, const ServiceRecord&) = default;
 };
 
-/// A tell from a directory to each other one that announces `link::feature_agreement`.
+/// A tell from a directory to each other one.
 struct CompareService {
   static constexpr MessageKind kind{507};
   ServiceRecord record = {};

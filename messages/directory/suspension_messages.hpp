@@ -11,7 +11,7 @@ namespace hearth::directory {
 
 inline constexpr std::size_t suspended_page_ids_max = 4096;
 
-/// By a super-peer, to the actor "accounts" of a directory that announces `link::feature_service`.
+/// By a super-peer, to the actor "accounts" of a directory.
 /// Answer: `SuspendedListed`, at most 10 s old. Refused: `no_quorum`.
 struct ListSuspended {
   static constexpr MessageKind kind{154};

@@ -1,6 +1,5 @@
 #pragma once
-// The messages by which a browser's TLS connection finds its home: docs/dev/formats/edge.md. Send
-// them only to peers that announce `link::feature_edge`.
+// The messages by which a browser's TLS connection finds its home: docs/dev/formats/edge.md.
 
 #include "messages/base/ids.hpp"
 #include "messages/base/types.hpp"
@@ -39,13 +38,13 @@ struct IntroduceEdge {
   bool is_leaving = false;  ///< The edge drains, and exits with its last connection.
   Trouble trouble = Trouble::untold;
   bool finds_late = false;          ///< The edge finds the receiver late.
-  std::uint8_t missed_percent = 0;  ///< Of its own requests. Releases up to 0.6 send 0.
+  std::uint8_t missed_percent = 0;  ///< Of its own requests.
   std::uint32_t calls_per_s = 0;    ///< Of browsers and strangers, at their recent peak.
   Bytes padding = {};               ///< It makes a narrow line show as a delay.
   friend bool operator==(const IntroduceEdge&, const IntroduceEdge&) = default;
 };
 
-/// From any client to a server with `link::feature_troubles`. Answer: `TroublesListed`.
+/// From any client to a server. Answer: `TroublesListed`.
 struct ListTroubles {
   static constexpr MessageKind kind{508};
   friend bool operator==(const ListTroubles&, const ListTroubles&) = default;
@@ -84,7 +83,7 @@ struct HomeLocated {
   friend bool operator==(const HomeLocated&, const HomeLocated&) = default;
 };
 
-/// From a home, or with `link::feature_films` a client, to a directory. Answer: `EdgeDescribed`.
+/// From a home or client to a directory. Answer: `EdgeDescribed`.
 /// Refused: `home_offline`, if the answer has a binding key and the home is not attached yet.
 struct DescribeEdge {
   static constexpr MessageKind kind{503};

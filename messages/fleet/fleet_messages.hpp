@@ -1,6 +1,5 @@
 #pragma once
-// The messages by which super-peers and edges join with a token: docs/dev/formats/fleet.md. Send
-// them only to directories that announce `link::feature_fleet`.
+// The messages by which super-peers and edges join with a token: docs/dev/formats/fleet.md.
 
 #include "messages/base/ids.hpp"
 #include "messages/edge/home_name.hpp"

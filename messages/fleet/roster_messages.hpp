@@ -34,8 +34,7 @@ struct KnownEdges {
   friend bool operator==(const KnownEdges&, const KnownEdges&) = default;
 };
 
-/// What a server is and carries, for `hearth cluster check` and the cluster's page. Releases up to
-/// 0.7 send only the first three fields.
+/// What a server is and carries, for `hearth cluster check` and the cluster's page.
 struct ServerLoad {
   std::string region = {};  ///< Of an edge, which no node list has.
   std::uint32_t homes = 0;
@@ -50,7 +49,7 @@ struct ServerLoad {
   friend bool operator==(const ServerLoad&, const ServerLoad&) = default;
 };
 
-/// From any server to the actor "roster" of a directory with `link::feature_roster`.
+/// From any server to the actor "roster" of a directory.
 struct ReportServer {
   static constexpr MessageKind kind{602};
   std::string disk_problem = {};  ///< For the operator. Empty: none.
@@ -63,7 +62,7 @@ struct ServerReported {
   static constexpr MessageKind kind{603};
   Bytes permit = {};      ///< For an edge, if the operator has signed it a new one here.
   KnownEdges known = {};  ///< For a directory.
-  /// Connected and not drained. Only release 0.8 reads it, and earlier releases send 0.
+  /// Connected and not drained. Only release 0.8 reads it.
   std::uint32_t open_super_peers = 0;
   std::uint64_t term = 0;  ///< A Raft term that the directory has reached. Up to release 0.8: 0.
   friend bool operator==(const ServerReported&, const ServerReported&) = default;

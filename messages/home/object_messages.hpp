@@ -1,6 +1,6 @@
 #pragma once
-// Covers, thumbnails and subtitles that travel on the session of a client and a home. Only a home
-// that announces `link::feature_small` understands them. Source: docs/dev/formats/small_objects.md.
+// Covers, thumbnails and subtitles that travel on the session of a client and a home.
+// Source: docs/dev/formats/small_objects.md.
 
 #include "messages/home/stream_messages.hpp"
 

@@ -1,6 +1,5 @@
 #pragma once
 // How a client learns where its home accepts direct connections: docs/dev/formats/direct_path.md.
-// Ask only a home that announces `link::feature_direct`.
 
 #include "messages/envelope/message_kind.hpp"
 #include "messages/seal/endpoint.hpp"

@@ -79,7 +79,7 @@ struct LeaveRelay {
 /// Why a client opens a stream. It decides only how the event dump counts it. A receiver keeps a
 /// number that it does not know.
 enum class StreamPurpose : std::uint8_t {
-  play = 0,    ///< Media from its beginning. Older clients send nothing else.
+  play = 0,    ///< Media from its beginning.
   resume = 1,  ///< The rest of a stream that broke.
   seek = 2,    ///< Media from a later offset or time.
   extra = 3,   ///< A cover, a thumbnail or subtitles.

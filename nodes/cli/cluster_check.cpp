@@ -179,7 +179,12 @@ ClusterCheck ClusterCheck::probe(const ClusterClient& client, bool is_content) {
 }
 
 void ClusterCheck::add(const ClusterCheck& probed) {
-  std::ranges::copy(probed.problems, std::back_inserter(problems));
+  for (const auto& each : probed.problems) {
+    // The directory and the probe may both have met an outdated server.
+    if (std::ranges::count(problems, each.text, &health::Finding::text) == 0) {
+      problems.push_back(each);
+    }
+  }
   std::ranges::copy(probed.warnings, std::back_inserter(warnings));
   nodes = probed.nodes;
 }

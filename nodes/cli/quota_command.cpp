@@ -82,12 +82,6 @@ Result<void> set_suspended(const QuotaFlags& flags, bool is_suspended) {
   const auto shown = client ? client.value().change(order) : client.error();
   if (!shown) {
     const auto& [code, detail] = shown.error();
-    if (kind_of(code) == ErrorKind::malformed) {
-      return Error{ErrorCode::version_unsupported,
-                   "nothing has changed: this directory, or the one that leads the account's "
-                   "group, runs an older version of Hearth. Upgrade it; until then `hearth cluster "
-                   "quota NAME 1B` stops new streams"};
-    }
     return Error{code, detail.empty() ? std::string(explanation_of(code)) : detail};
   }
   if (flags.json) {

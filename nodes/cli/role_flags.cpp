@@ -49,7 +49,7 @@ ConfigSources sources_with(const std::string& role, const RoleFlags& flags) {
   }
   for (const auto& [name, values] : flags.values) {
     if (!values.empty() && name == "home.lan") {
-      // It is one text, as in earlier releases.
+      // The setting is one text, not a list.
       sources.flags[name] = {fmt::format("{}", fmt::join(values, ","))};
     } else if (!values.empty()) {
       sources.flags[name] = values;

@@ -19,7 +19,6 @@ namespace {
 namespace fs = std::filesystem;
 
 constexpr const char* edge_settings_file = "edge.toml";
-/// It is no key of edge.toml, because earlier releases would then not start after a rollback.
 constexpr const char* http_port_taken_file = "edge/port_80_taken";
 constexpr std::size_t edge_settings_bytes_max = 4096;
 
@@ -195,7 +194,6 @@ Result<void> ServerEdge::remember(const fs::path& server) const {
   if (is_on()) {
     auto text = fmt::format("domain = \"{}:{}\"\nlisten = \"{}\"\n", service.domain, service.port,
                             listen ? to_text(*listen) : "");
-    // Earlier releases refuse these keys, so they are written only where they are needed.
     if (!site_listen.empty()) {
       text += fmt::format("site_listen = \"{}\"\n", site_listen);
     }

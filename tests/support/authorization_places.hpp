@@ -67,11 +67,24 @@ inline edge::IntroduceEdge introduction() {
 /// What the actor has done so far, in numbers.
 using Trace = std::vector<std::uint64_t>;
 
+/// After any request, an actor reviews who may park connections by what was allowed earlier.
+template <class Command>
+bool is_a_deed(const Command& command) {
+  if constexpr (std::is_same_v<Command, relay::RelayCommand>) {
+    return !std::holds_alternative<relay::AllowParking>(command);
+  } else if constexpr (std::is_same_v<Command, home::HomeCommand>) {
+    return !std::holds_alternative<link::ParkingWish>(command);
+  } else {
+    return true;
+  }
+}
+
 /// Counts what leaves the actor other than answers.
 template <class Command>
 std::size_t deeds_of(const Effects<Command>& effects) {
   return effects.link.size() + effects.asks.size() + effects.tells.size() +
-         effects.commands.size() + (effects.stop ? 1 : 0);
+         static_cast<std::size_t>(std::ranges::count_if(effects.commands, is_a_deed<Command>)) +
+         (effects.stop ? 1 : 0);
 }
 
 /// The one answer. Of a request that goes on to somebody else there is none yet.

@@ -9,6 +9,10 @@
 
 namespace hearth::testing {
 
+/// What every node of these releases announces, apart from `link::feature_node_lists`.
+inline constexpr std::uint64_t features_of_0_7 = 0x6731'FFFE;
+inline constexpr std::uint64_t features_of_0_8 = 0xE731'FFFE;
+
 /// 32 times the same byte.
 [[nodiscard]] inline seal::SecretKey secret_of(std::uint8_t byte) {
   std::array<std::uint8_t, 32> bytes{};

@@ -42,6 +42,7 @@ struct LinkNode {
   std::vector<std::pair<std::string, Delivered>> delivered;
   std::map<std::uint64_t, std::vector<Result<Envelope>>> answers;  ///< By asker.
   std::map<link::Rejection, int> rejected;
+  std::set<NodeId> outdated;
   std::map<link::LinkCount, int> counted;
   std::set<std::uint64_t> paused;
   std::map<std::uint64_t, Bytes> raw;  ///< Sent on connections that no machine is at the end of.
@@ -216,6 +217,8 @@ class LinkWorld {
       ++node.counted[counted->what];
     } else if (auto* taken = std::get_if<link::IdentityTaken>(&output)) {
       node.must_stop = std::move(taken->why);
+    } else if (const auto* server = std::get_if<link::OutdatedServer>(&output)) {
+      node.outdated.insert(server->node);
     } else {
       ++node.rejected[std::get<link::Rejected>(output).reason];
     }

@@ -100,10 +100,7 @@ Probe page_probe(const std::string& url) {
 Probe edge_probe(const seal::Endpoint& name) {
   return [page = to_text(name) + "/healthz"](const std::string& target, Millis patience) {
     const auto answer = fetch_at("https://" + page, target, patience, true);
-    if (answer || answer.error().code == ErrorCode::timed_out) {
-      return answer && answer.value().body == edge::check_answer;
-    }
-    return page_probe("http://" + page)(target, patience);  // Only earlier releases answer this.
+    return answer && answer.value().body == edge::check_answer;
   };
 }
 
@@ -116,7 +113,7 @@ Probe keeps_up_probe(const seal::Endpoint& name) {
       };
 }
 
-/// An edge of release 0.7 or older names no cluster, and passes.
+/// Fails only for an edge that names another cluster.
 Probe cluster_probe(const seal::Endpoint& name, const std::string& cluster) {
   return [url = "https://" + to_text(name) + "/cluster",
           own = fmt::format("{}{}\n", edge::cluster_answer, cluster)](const std::string& target,

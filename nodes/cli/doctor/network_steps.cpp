@@ -262,6 +262,7 @@ Verdict NetworkSteps::clock(const seal::NodeList& list) {
   const auto answer = session.ask<client::DevicesListed>(client::ListDevices{}, network_patience);
   answer_ = answer ? ErrorCode::none : answer.error().code;
   met_directory_ = !node.counters().servers.load()->empty();
+  outdated_ = node.outdated_servers();
   const auto told = node.counters().clocks.time(std::chrono::steady_clock::now());
   if (!told) {
     return {Status::skipped, "no directory told the time within a second"};
@@ -279,6 +280,9 @@ Verdict NetworkSteps::directory() const {
   // Only a leader that a majority confirms says that it does not know the throwaway keys.
   if (answer_ == ErrorCode::device_unknown) {
     return {Status::ok, "a directory answers, and has a quorum"};
+  }
+  if (!outdated_.empty()) {
+    return {Status::broken, outdated_.front(), "until then, use Hearth 0.9 on this machine"};
   }
   if (!met_directory_) {
     return {Status::broken, "the port is open, but no directory of this cluster answers on it",

@@ -45,7 +45,8 @@ class NetworkSteps {
   [[nodiscard]] bool tunnels() const;
 
   std::vector<Port> ports_;
-  std::vector<std::string> hidden_;  ///< See `router_note`.
+  std::vector<std::string> hidden_;    ///< See `router_note`.
+  std::vector<std::string> outdated_;  ///< See `ShortNode::outdated_servers`.
   bool met_directory_ = false;
   ErrorCode answer_ = ErrorCode::none;  ///< To a read that needs a quorum.
 };

@@ -46,17 +46,14 @@ class RollCall {
   }
   [[nodiscard]] Effects step(const PeerUp& up, Instant /*now*/) {
     Effects out;
-    const bool knows = (up.peer.features & link::feature_troubles) != 0;
-    out.commands.push_back({up.peer, knows ? std::nullopt : std::optional(edge::TroublesListed{})});
-    if (knows) {
-      Header header;
-      header.from = {self_, name};
-      header.to = {up.peer.node, up.peer.role == Role::directory ? "accounts" : "relay"};
-      asked_.push_back(up.peer);
-      out.asks.push_back({.token = asked_.size(),
-                          .to = up.peer.node,
-                          .envelope = pack(header, edge::ListTroubles{})});
-    }
+    out.commands.push_back({up.peer, std::nullopt});
+    Header header;
+    header.from = {self_, name};
+    header.to = {up.peer.node, up.peer.role == Role::directory ? "accounts" : "relay"};
+    asked_.push_back(up.peer);
+    out.asks.push_back({.token = asked_.size(),
+                        .to = up.peer.node,
+                        .envelope = pack(header, edge::ListTroubles{})});
     return out;
   }
   [[nodiscard]] Effects step(const Answered& answer, Instant /*now*/) const {
@@ -76,8 +73,13 @@ class RollCall {
   std::vector<PeerInfo> asked_;
 };
 
+struct Roll {
+  std::map<NodeId, Called> called;
+  std::vector<std::string> outdated;  ///< See `ShortNode::outdated_servers`.
+};
+
 /// Returns the servers of `list` that answer in time, or that have answered when one `suffices`.
-std::map<NodeId, Called> call_servers(const seal::NodeList& list, bool (*suffices)(const Called&)) {
+Roll call_servers(const seal::NodeList& list, bool (*suffices)(const Called&)) {
   std::mutex mutex;
   std::condition_variable changed;
   std::map<NodeId, Called> called;
@@ -96,7 +98,7 @@ std::map<NodeId, Called> call_servers(const seal::NodeList& list, bool (*suffice
     return ranges::any_of(servers, suffices) ||
            (called.size() >= list.nodes.size() && ranges::all_of(servers, has_told));
   });
-  return called;
+  return {called, caller.outdated_servers()};
 }
 
 }  // namespace
@@ -106,17 +108,22 @@ bool does_another_take_homes(seal::NodeList list, const NodeId& own) {
     return node.role != Role::super_peer || node.id() == own;
   });
   const auto has_room = [](const Called& server) { return server.peer.load < link::load_full; };
-  const auto called = call_servers(list, has_room);
+  const auto called = call_servers(list, has_room).called;
   return ranges::any_of(called | ranges::views::values, has_room);
 }
 
 std::vector<health::Finding> troubled_servers(const seal::NodeList& list) {
   std::map<NodeId, health::ServerTroubles> told;
-  for (const auto& [id, server] : call_servers(list, [](const Called&) { return false; })) {
+  const auto roll = call_servers(list, [](const Called&) { return false; });
+  for (const auto& [id, server] : roll.called) {
     told[id] = {server.peer.role, (server.peer.features & link::sign_of_overload) != 0,
                 server.troubles.value_or(edge::TroublesListed{})};
   }
-  return health::trouble_findings(told, list);
+  auto found = health::trouble_findings(told, list);
+  for (const auto& problem : roll.outdated) {
+    found.push_back({health::Check::other, problem});
+  }
+  return found;
 }
 
 }  // namespace hearth::cli::doctor

@@ -41,14 +41,12 @@ struct RootFlags {
 constexpr const char* who_follows_both_keys = R"(
 Homes, gateways, commands and servers follow by themselves, also those that are off now, provided
 that one address of their list or invitation still answers. Phones, TVs and links are not affected.
-Those of release 0.6.0 or older trust the removed key until they are upgraded, and then follow.
-Until then they take no list that the new key signs, and join only with a new invitation.
 )";
 
 constexpr const char* who_follows_lost_keys = R"(
 Nobody follows by themselves. Every other server, home and gateway keeps its present list and trusts
-the old keys, until its owner types `hearth node trust INVITATION` there. That needs a release after
-0.6.0. They are cut off once the servers of their list are gone. Earlier invitations stop working.
+the old keys, until its owner types `hearth node trust INVITATION` there. They are cut off once
+the servers of their list are gone. Earlier invitations stop working.
 )";
 
 std::vector<LocalNode> nodes_in(const fs::path& data) {
@@ -66,16 +64,14 @@ std::optional<link::RootCensus> census_in(const fs::path& data) {
   return std::nullopt;
 }
 
-std::string census_text(const std::optional<link::RootCensus>& census, bool has_changed) {
+std::string census_text(const std::optional<link::RootCensus>& census) {
   if (!census) {
-    return "Where a directory runs, `hearth cluster roots` counts the homes and servers.\n";
+    return "\nWhere a directory runs, `hearth cluster roots` counts the homes and servers.\n";
   }
-  const auto homes = fmt::format("homes that have followed: {}\nhomes that have not: {}\n",
-                                 census->following, census->behind);
   return fmt::format(
-      "Online now:\n{}homes of 0.6.0 or older: {}\nservers {}of 0.6.0 or older: {}\n",
-      has_changed ? homes : "", census->too_old, has_changed ? "that are behind or " : "",
-      census->servers);
+      "\nOnline now:\nhomes that have followed: {}\nhomes that have not: {}\n"
+      "servers that are behind: {}\n",
+      census->following, census->behind, census->servers);
 }
 
 std::string fingerprint_in_force(BytesView signed_list, const Cluster& cluster) {
@@ -124,8 +120,7 @@ void print_root_plan(const trust::RootOrder& order, const trust::RootPlan& plan)
                                               : "which returns only if it has a join token");
     }
   }
-  fmt::print("{}{}", plan.present.empty() ? who_follows_lost_keys : who_follows_both_keys,
-             census_text(census_in(order.folder), false));
+  fmt::print("{}", plan.present.empty() ? who_follows_lost_keys : who_follows_both_keys);
   static_cast<void>(flush_stdout());
 }
 
@@ -193,13 +188,12 @@ Result<void> show_roots(const RootFlags& flags) {
     keys.push_back(json_text(to_text(key)));
   }
   if (!flags.json) {
-    fmt::print("fingerprint  {}\n{}changes      {}\n\n{}", fingerprint, lines, history.size() - 1,
-               census_text(census, history.size() > 1));
+    fmt::print("fingerprint  {}\n{}changes      {}\n{}", fingerprint, lines, history.size() - 1,
+               history.size() > 1 ? census_text(census) : "");
     return {};
   }
   const auto homes = census ? json_object({{"following", std::to_string(census->following)},
-                                           {"behind", std::to_string(census->behind)},
-                                           {"tooOld", std::to_string(census->too_old)}})
+                                           {"behind", std::to_string(census->behind)}})
                             : "null";
   fmt::print("{}\n",
              json_object({{"fingerprint", json_text(fingerprint)},
@@ -273,12 +267,10 @@ std::vector<std::string> root_change_findings(BytesView signed_list, const fs::p
                                      count, who, remedy));
     }
   };
-  add(census.too_old, "homes, which run 0.6.0 or older",
-      "ask their owners to upgrade, and until then sign only with the key that stayed");
   add(census.behind, "homes",
       "if this lasts, give their owners the new invitation for `hearth node trust`");
   add(census.servers, "directories and super-peers",
-      "upgrade them, and after --lost-keys type `hearth node trust` on each");
+      "after --lost-keys, type `hearth node trust` on each");
   return findings;
 }
 

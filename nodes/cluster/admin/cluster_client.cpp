@@ -94,21 +94,12 @@ Result<OperatorAnswer> ClusterClient::ask(const replication::OperatorOrder& orde
 }
 
 Result<std::vector<health::Finding>> ClusterClient::problems() const {
+  constexpr auto order = OperatorSocket::checks_order;
+  HEARTH_TRY_VALUE(answer, send(order));
   std::vector<health::Finding> found;
-  for (const auto order : {OperatorSocket::checks_order, OperatorSocket::problems_order}) {
-    const auto answer = send(order);
-    if (!answer) {
-      return answer.error();
-    }
-    if (answer.value().starts_with(order)) {
-      std::istringstream lines(answer.value().substr(order.size()));
-      for (std::string name, text;
-           (order != OperatorSocket::checks_order || std::getline(lines, name, '\t')) &&
-           std::getline(lines, text);) {
-        found.push_back({health::check_named(name), text});
-      }
-      break;
-    }
+  std::istringstream lines(answer.starts_with(order) ? answer.substr(order.size()) : "");
+  for (std::string name, text; std::getline(lines, name, '\t') && std::getline(lines, text);) {
+    found.push_back({health::check_named(name), text});
   }
   return found;
 }

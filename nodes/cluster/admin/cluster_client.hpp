@@ -24,8 +24,8 @@ class ClusterClient {
   /// Likewise, of every group, from the first on. It waits up to 2 s in all for groups that have a
   /// majority but no leader, because the lead changes hands routinely, as after a restart.
   [[nodiscard]] Result<std::vector<replication::ClusterSurvey>> survey_all() const;
-  /// What a directory finds wrong with the super-peers and the node list. One of an older release
-  /// names no checks, or finds nothing. Errors: `unreachable`, `timed_out`.
+  /// What a directory finds wrong with the super-peers and the node list.
+  /// Errors: `unreachable`, `timed_out`.
   [[nodiscard]] Result<std::vector<health::Finding>> problems() const;
 
   /// The data folders of the directories that it asks.

@@ -145,12 +145,10 @@ Result<void> sign_edges(const fs::path& directory, const seal::NodeList& staying
   for (const auto& file : awaited) {
     while (patience && is_there(file) && is_in_use(directory)) {
       if (steady_now() - began >= *patience) {
-        return Error{
-            ErrorCode::timed_out,
-            fmt::format("an edge has not fetched {}. If it is of release 0.6 or older, copy "
-                        "that file over its `permit`, and restart it. If it is off, it "
-                        "fetches it when it starts. Then repeat this command",
-                        file.string())};
+        return Error{ErrorCode::timed_out,
+                     fmt::format("an edge has not fetched {}. If it is off, it fetches it when it "
+                                 "starts. Then repeat this command",
+                                 file.string())};
       }
       ::poll(nullptr, 0, look_pause_ms);
     }

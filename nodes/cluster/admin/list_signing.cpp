@@ -77,12 +77,6 @@ Result<SignedList> sign_behind(const SignedList& before, seal::NodeList list,
     return Error{ErrorCode::value_invalid,
                  "no directory is listed: nobody would know accounts and homes"};
   }
-  if (const auto first = seal::root_history(before.bytes, {root.keys.signing}).front();
-      std::ranges::find(first, root.keys.signing) == first.end()) {
-    write_stderr(
-        "warning: machines of release 0.6.0 or older do not know this key, and keep their present "
-        "list until they are upgraded: `hearth cluster roots` counts them\n");
-  }
   auto bytes = seal::with_root_changes(seal::sign_node_list(list, root.signing_seed), before.bytes);
   return SignedList{std::move(bytes), std::move(list)};
 }

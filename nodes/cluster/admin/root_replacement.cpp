@@ -112,7 +112,6 @@ Result<SignedList> sign_root_change(const RootOrder& order, const RootPlan& plan
   if (is_lost) {
     HEARTH_TRY(make_folder(order.out));
   }
-  // The key that stays signs the list, because releases that cannot follow the change know it.
   HEARTH_TRY_VALUE(signer, is_lost ? create_identity(order.out / root_files.front())
                                    : Result(plan.present.back()));
   HEARTH_TRY_VALUE(added, create_identity(is_lost ? order.out / root_files.back() : order.out));

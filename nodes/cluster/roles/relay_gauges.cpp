@@ -2,6 +2,7 @@
 
 #include "actors/health/metric_names.hpp"
 #include "actors/health/server_checks.hpp"
+#include "nodes/common/support/monitoring/logging.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -16,15 +17,18 @@ RelayGauges::RelayGauges(const relay::RelayLimits& limits, std::uint64_t bandwid
 void RelayGauges::take(const relay::DrainShown& shown) {
   is_draining_ = shown.draining;
   const std::lock_guard lock(mutex_);
+  if (counts_.outdated_homes == 0 && shown.counts.outdated_homes > 0) {
+    logs::warning("homes.outdated",
+                  "homes of Hearth 0.7 or older are refused, and play only at home until their "
+                  "owners upgrade them: hearth_relay_homes_outdated counts them");
+  }
   counts_ = shown.counts;
   constexpr std::size_t releases_max = 64;  // A home can claim any.
   for (auto& [name, homes] : releases_) {
     homes = 0;
   }
   for (const auto& [number, homes] : counts_.homes_by_release) {
-    const auto name =
-        number == 0 ? "0.5 or older"
-                    : fmt::format("{}.{}.{}", number >> 16U, number >> 8U & 0xFFU, number & 0xFFU);
+    const auto name = fmt::format("{}.{}.{}", number >> 16U, number >> 8U & 0xFFU, number & 0xFFU);
     releases_[releases_.size() < releases_max || releases_.contains(name) ? name : "other"] +=
         homes;
   }
@@ -67,6 +71,9 @@ void RelayGauges::publish(Metrics& metrics) const {
   }
   publish_gauge(metrics, health::metric::relay_homes, "Homes that are attached here.",
                 counts_.homes);
+  publish_gauge(metrics, "hearth_relay_homes_outdated",
+                "Connected homes that are refused, because they run 0.7 or older.",
+                counts_.outdated_homes);
   publish_gauge(metrics, "hearth_relay_homes_max", "The limit on homes.", limits_.homes);
   publish_gauge(metrics, health::metric::draining, "1 while this super-peer is drained.",
                 is_draining_ ? 1 : 0);

@@ -67,7 +67,7 @@ http::Response page_for(const http::Request& request, const SiteView& view, bool
   const auto host = authority.substr(0, authority.rfind(':'));
   const bool is_own = host == domain || host == "www." + domain;
   const auto secure = http::PublicUrl{domain, port}.text();
-  // By this refusal, `hearth cluster check` tells an edge that answers it over TLS from older ones.
+  // `hearth cluster check` of 0.9 asks here when TLS has failed, and must not pass by this answer.
   if (request.path == "/healthz" && (is_own || !host.starts_with(edge::check_label))) {
     return health_of(request, view);
   }

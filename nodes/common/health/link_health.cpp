@@ -31,8 +31,8 @@ std::size_t LinkHealth::connected(Role role) const {
 HealthChecks LinkHealth::checks() const {
   const auto list = list_.load();
   const auto servers = link_.servers.load();
-  return health::link_checks(
-      {role_, *list, *servers, clock_.now(), clock_.ahead(), is_struck_, link_.needs_no_directory});
+  return health::link_checks({role_, *list, *servers, clock_.now(), clock_.ahead(), is_struck_,
+                              link_.needs_no_directory, *link_.outdated.load()});
 }
 
 void LinkHealth::publish(Metrics& metrics) const {

@@ -16,10 +16,10 @@ std::string text_of(const replication::OperatorAnswer& answer) {
   return {bytes.begin(), bytes.end()};
 }
 
-std::string problem_lines(std::string_view order, const HealthChecks& checks) {
-  std::string text(order);
+std::string problem_lines(const HealthChecks& checks) {
+  std::string text(OperatorSocket::checks_order);
   for (const auto& check : checks) {
-    const auto name = order == OperatorSocket::checks_order ? check.name + "\t" : "";
+    const auto name = check.name + "\t";
     for (const auto& problem : check.problems) {
       if (text.size() + name.size() + problem.size() < order_bytes_max) {
         text += name + problem + "\n";
@@ -36,8 +36,8 @@ Result<std::unique_ptr<OperatorSocket>> OperatorSocket::serve(const std::filesys
   const auto read = [ports = std::move(ports)](
                         std::uint64_t id,
                         std::string_view text) -> Result<std::optional<std::string>> {
-    if (text == problems_order || text == checks_order) {
-      return std::optional(problem_lines(text, ports.checks()));
+    if (text == checks_order) {
+      return std::optional(problem_lines(ports.checks()));
     }
     auto order = decode<replication::OperatorOrder>(
         {reinterpret_cast<const std::uint8_t*>(text.data()), text.size()});

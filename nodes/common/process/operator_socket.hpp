@@ -18,9 +18,8 @@ namespace hearth::cli {
 class OperatorSocket final {
  public:
   static constexpr const char* name = OrderDesk::socket_name;
-  /// An order in plain text. Its answer is this line, then a line for each problem.
-  static constexpr std::string_view problems_order = "problems\n";
-  /// Likewise, but each line begins with the name of its check and a tab. Since release 0.7.
+  /// An order in plain text. Its answer is this line, then a line for each problem, which begins
+  /// with the name of its check and a tab.
   static constexpr std::string_view checks_order = "checks\n";
   /// A problem that begins with this leaves the cluster healthy.
   static constexpr std::string_view warning_prefix = "warning: ";

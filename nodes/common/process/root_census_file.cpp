@@ -19,16 +19,16 @@ Result<void> write_root_census(const std::filesystem::path& data, const link::Ro
     std::filesystem::remove(data / root_census_file, ignored);
     return {};
   }
-  return write_file(
-      data / root_census_file,
-      fmt::format("{} {} {} {}\n", census.following, census.behind, census.too_old, census.servers),
-      0644);
+  return write_file(data / root_census_file,
+                    fmt::format("{} {} 0 {}\n", census.following, census.behind, census.servers),
+                    0644);
 }
 
 link::RootCensus read_root_census(const std::filesystem::path& data) {
   link::RootCensus census;
   if (const auto text = read_text_file(data / root_census_file, root_census_bytes_max)) {
-    std::istringstream(text.value()) >> census.following >> census.behind >> census.too_old >>
+    std::int64_t unused = 0;  // Release 0.9 reads and writes four numbers.
+    std::istringstream(text.value()) >> census.following >> census.behind >> unused >>
         census.servers;
   }
   return census;

@@ -7,6 +7,7 @@
 #include "messages/seal/node_list.hpp"
 
 #include <memory>
+#include <string>
 #include <vector>
 
 namespace hearth::cli {
@@ -27,6 +28,8 @@ class ShortNode final {
   ~ShortNode();  ///< Waits until the actors have ended.
 
   [[nodiscard]] const link::LinkCounters& counters() const;
+  /// A sentence for each server that the link has rejected for its release.
+  [[nodiscard]] std::vector<std::string> outdated_servers() const;
 
  private:
   struct State;

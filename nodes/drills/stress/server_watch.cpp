@@ -66,7 +66,6 @@ Result<void> ServerWatch::read_baseline() {
                                "machine may reach its admin port",
                                server.url, text.error().detail)};
     }
-    // An older server has no process metrics until it is upgraded, which may be during the run.
     if (const auto reading = parse_reading(text.value())) {
       server.series.set_before(*reading);
     }

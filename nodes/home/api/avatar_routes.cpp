@@ -44,10 +44,6 @@ Result<Bytes> reencode_avatar(const std::string& upload) {
 }
 
 http::Response avatar_problem(const Error& error) {
-  if (error.code == ErrorCode::version_unsupported) {
-    return http::problem(501, name_of(error.code),
-                         "the server runs an older version of Hearth, which keeps no avatars");
-  }
   return http::problem_of(
       error.code == ErrorCode::not_found ? Error{error.code, "the account has no avatar"} : error);
 }

@@ -2,6 +2,7 @@
 
 #include "actors/home/closing_page.hpp"
 #include "nodes/common/support/monitoring/logging.hpp"
+#include "nodes/common/support/text/terminal.hpp"
 #include "nodes/common/support/text/time_text.hpp"
 
 #include <algorithm>
@@ -63,6 +64,12 @@ std::string log_alarm(const Error& why) {
         "data folder and pair it again";
     logs::warning("account.closed", closed);
     return closed;
+  }
+  if (why.code == ErrorCode::version_unsupported) {
+    auto told = "the device \"" + printable(why.detail) +
+                "\" runs Hearth 0.7 or older, and is refused: upgrade Hearth there, and restart it";
+    logs::warning("device.outdated", told);
+    return told;
   }
   if (why.detail == home::unverified_closing) {
     auto told = why.detail +

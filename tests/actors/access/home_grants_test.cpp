@@ -167,6 +167,7 @@ TEST_F(HomeGrants, ALinkToAPlaylistFollowsItAndShowsNoPersonalData) {
 }
 
 TEST_F(HomeGrants, ALinkToAFileOpensOnlyThatAndExpiresByTheServicesTime) {
+  peer_up(owner, Role::client, 30, true);  // An unused home would hold the last request.
   const std::vector link{link_to(item_at("Films/b.mp3"), 60)};
   clock.time += 2h;
   EXPECT_TRUE(opens("Films/b.mp3", {}, link));

@@ -106,7 +106,7 @@ TEST_F(ClientMachineTest, AQuestionWaitsForTheSession) {
 
 TEST_F(ClientMachineTest, AHomeBelowTheFloorIsAskedNothing) {
   open_session();
-  peer_up(attic, Role::home, 5, true, link::feature_floor & ~link::feature_forgetting);
+  peer_up(attic, Role::home, 5, true, hearth::testing::features_of_0_7);
   asks.clear();
   ask_ui(1, AskHome{attic.id, home::BrowseItems{{}, {}, 10}});
   ask_ui(2, PlanStream{attic.id, {}});

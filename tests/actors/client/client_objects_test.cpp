@@ -46,7 +46,10 @@ TEST_F(ClientObjects, AFailedRequestIsNotRepeated) {
 }
 
 TEST_F(ClientObjects, ObjectsPauseWhileTheQuotaIsUsedUp) {
-  open_session();
+  find_home();  // With one super-peer, only the tunnel's own is shown the ticket.
+  peer_up(relay_a, Role::super_peer, 2, false);
+  answer(relay::OpenTunnel::kind, Accepted{});
+  peer_up(attic, Role::home, 4, true);
   renew_ticket();
   refuse(relay::PresentTicket::kind, ErrorCode::quota_exceeded);
   EXPECT_TRUE(is_left_to_a_stream(1));

@@ -4,7 +4,6 @@
 #include "actors/fleet/list_changes.hpp"
 #include "actors/fleet/member_timing.hpp"
 #include "messages/envelope/codec.hpp"
-#include "messages/link/features.hpp"
 #include "messages/seal/edge_permit.hpp"
 #include "messages/seal/join_token.hpp"
 
@@ -59,13 +58,11 @@ ChangeFleet request_of(const seal::Identity& who, Action action = Action::add_su
           {"homes.test", 443}};
 }
 
-PeerUp session_with(const seal::Identity& who, Role role,
-                    std::uint64_t features = link::feature_fleet) {
+PeerUp session_with(const seal::Identity& who, Role role) {
   PeerUp up;
   up.peer.node = who.id;
   up.peer.role = role;
   up.peer.session = 1;
-  up.peer.features = features;
   return up;
 }
 
@@ -358,8 +355,8 @@ class Joining : public ::testing::Test {
         JoinMachine::Config{client.id, {root.keys.signing}, list_in(known), request_of(member)});
     EXPECT_EQ(machine_->start(dawn).link.size(), 3U);
   }
-  JoinMachine::Effects up(std::size_t rank, std::uint64_t features = link::feature_fleet) {
-    return machine_->step(session_with(order_.at(rank), Role::directory, features), dawn);
+  JoinMachine::Effects up(std::size_t rank) {
+    return machine_->step(session_with(order_.at(rank), Role::directory), dawn);
   }
   JoinMachine::Effects answered(Result<Envelope> answer) {
     return machine_->step(Answered{1, std::move(answer)}, dawn);
@@ -379,11 +376,11 @@ TEST_F(Joining, WaitsATurnForTheFirstDirectoryAndThenAsksAnother) {
   EXPECT_TRUE(machine_->step(TimerFired{2}, dawn + JoinMachine::patience).commands.empty());
 }
 
-TEST_F(Joining, SendsNothingToAnOldDirectoryAndReportsTheRefusalThatSaysMost) {
+TEST_F(Joining, ReportsTheRefusalThatSaysMost) {
   begin(root_signed());
-  EXPECT_TRUE(up(0, 0).asks.empty());
-  EXPECT_EQ(up(1).asks.size(), 1U);
-  EXPECT_TRUE(up(2).asks.empty());
+  EXPECT_EQ(up(0).asks.size(), 1U);
+  EXPECT_TRUE(up(1).asks.empty() && up(2).asks.empty());
+  EXPECT_EQ(answered(Error{ErrorCode::actor_unknown, ""}).asks.size(), 1U);
   EXPECT_EQ(answered(Error{ErrorCode::already_exists, ""}).asks.size(), 1U);
   EXPECT_EQ(answered(Error{ErrorCode::not_allowed, ""}).commands.at(0).error().code,
             ErrorCode::already_exists);

@@ -1,7 +1,6 @@
 #include "actors/fleet/roster_machine.hpp"
 
 #include "messages/envelope/codec.hpp"
-#include "messages/link/features.hpp"
 
 #include <gtest/gtest.h>
 
@@ -46,17 +45,16 @@ struct Server {
     return out;
   }
   void look() { take(machine.step(facts, Instant{})); }
-  RosterMachine::Effects connect(const Server& directory, std::uint64_t features) {
+  RosterMachine::Effects connect(const Server& directory) {
     look();
     PeerUp up;
     up.peer.node = directory.id;
     up.peer.role = Role::directory;
-    up.peer.features = features;
     return take(machine.step(up, Instant{}));
   }
   /// Returns the directory's answer.
   ServerReported report_to(Server& directory) {
-    const auto ask = connect(directory, link::feature_roster).asks.at(0);
+    const auto ask = connect(directory).asks.at(0);
     const Delivered request{ReplyTo{id, 0, 1}, id, role, 0, ask.envelope};
     const auto answer = directory.take(directory.machine.step(request, Instant{})).replies.at(0);
     take(machine.step(Answered{ask.token, answer.answer}, Instant{}));
@@ -219,10 +217,6 @@ TEST_F(Roster, ReportsAChangedLoadAtOnceButNotAllTheTime) {
   EXPECT_EQ(reports(2, 1000ms), 0U);
   EXPECT_EQ(reports(2, 1500ms), 1U);
   EXPECT_EQ(reports(2, 3000ms), 0U);
-}
-
-TEST_F(Roster, SaysNothingToADirectoryOfAnEarlierRelease) {
-  EXPECT_TRUE(edge.connect(one, link::feature_troubles).asks.empty());
 }
 
 TEST_F(Roster, NothingThatAnotherDirectorySaysHidesAConnectedEdgeOrExceedsTheBound) {

@@ -3,7 +3,6 @@
 #include "actors/directory/service_agreement.hpp"
 
 #include "actors/edge/browser_dial_machine.hpp"
-#include "messages/link/features.hpp"
 #include "tests/support/relay_fixture.hpp"
 
 #include <algorithm>
@@ -24,7 +23,6 @@ class AgreeingServers : public ::testing::Test {
     NodeId edge;
     std::string domain = "homes.test";
     std::uint64_t quota = 0;
-    bool is_old = false;  ///< Of a release that compares nothing.
     std::shared_ptr<directory::ServiceView> view = std::make_shared<directory::ServiceView>();
     std::optional<directory::ServiceAgreement> runs = {};
   };
@@ -75,7 +73,7 @@ class AgreeingServers : public ::testing::Test {
   void pass(std::chrono::seconds time) {
     for (const auto end = now + time; now < end; now += 1s) {
       for (auto& server : servers) {
-        if (server.runs && !server.is_old) {
+        if (server.runs) {
           review(server);
         }
       }
@@ -95,7 +93,6 @@ class AgreeingServers : public ::testing::Test {
     PeerInfo info;
     info.node = server.keys.id;
     info.session = 1;
-    info.features = server.is_old ? 0 : link::feature_agreement;
     return info;
   }
   void review(Server& server) {
@@ -113,7 +110,6 @@ class AgreeingServers : public ::testing::Test {
     for (const auto& tell : tells) {
       auto& to =
           *std::ranges::find(servers, tell.to, [](const auto& each) { return each.keys.id; });
-      EXPECT_FALSE(to.is_old) << "it would end the session";
       EXPECT_TRUE(to.runs->take({{}, server.keys.id, Role::directory, 1, tell.envelope}));
     }
   }
@@ -152,18 +148,6 @@ TEST_F(AgreeingServers, AServerThatJoinsWithATypoTakesTheServicesDomain) {
   stop(0);
   pass(60s);
   EXPECT_EQ(domain_at(1), "homes.test");
-  EXPECT_EQ(seen, only_the_right_domain);
-}
-
-TEST_F(AgreeingServers, TheFirstUpgradedServerDoesNotRecordItsTypo) {
-  list(3);
-  servers[1].is_old = servers[2].is_old = true;
-  restart(0, "a.test");
-  pass(60s);
-  restart(1, "homes.test");
-  pass(60s);
-  restart(2, "homes.test");
-  pass(5s);
   EXPECT_EQ(seen, only_the_right_domain);
 }
 
@@ -256,8 +240,7 @@ class HomeAndDomain : public RelayTest {
  public:
   void SetUp() override {
     static_cast<void>(machine.step(edge::EnableBrowsers{true}, {}));
-    auto info = peer(directory, Role::directory);
-    info.features = link::feature_edge;
+    const auto info = peer(directory, Role::directory);
     ASSERT_EQ(told(machine.step(PeerUp{info}, {}), {{"homes.test"}}), 1U);
   }
   /// Wakes the home, and returns how many domains it takes from the answer to its question.

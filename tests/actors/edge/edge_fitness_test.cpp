@@ -177,10 +177,14 @@ class ComparedEdges : public RelayTest {
     std::uint32_t calls_per_s = 0;
   };
 
-  /// Returns how many edges are outdone afterwards. They report as those of release 0.6 do.
+  /// Returns how many edges are outdone afterwards. A fault is as bad as it can be.
   std::ptrdiff_t after(Millis time, const std::vector<Trouble>& troubles) {
     std::vector<Report> reports(troubles.size());
-    std::ranges::transform(troubles, reports.begin(), [](auto each) { return Report{each}; });
+    std::ranges::transform(troubles, reports.begin(), [](auto each) {
+      const std::uint8_t missed =
+          each == Trouble::no_directory ? edge::missed_without_directories : 100;
+      return Report{each, is_fault(each) ? missed : std::uint8_t{0}};
+    });
     return after_reports(time, reports);
   }
   std::ptrdiff_t after_reports(Millis time, const std::vector<Report>& reports) {
@@ -212,7 +216,7 @@ TEST_F(ComparedEdges, AFaultThatAllShareTakesNoneAwayThoughTheyNoticeItInTurn) {
   EXPECT_EQ(after(6s, {no_directory, none}), 0);
   EXPECT_EQ(after(6s, {no_directory, none}), 1);
   EXPECT_EQ(after(10s, {no_directory}), 0) << "the other has fallen silent";
-  EXPECT_EQ(after(20s, {no_directory, untold}), 0) << "the other is of an earlier release";
+  EXPECT_EQ(after(20s, {no_directory, untold}), 0) << "the other has not reported yet";
 }
 
 TEST_F(ComparedEdges, LoadTakesAtMostHalfOfThemAway) {

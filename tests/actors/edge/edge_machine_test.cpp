@@ -3,7 +3,6 @@
 #include "actors/edge/edge_machine.hpp"
 
 #include "actors/edge/browser_dial_machine.hpp"
-#include "messages/link/features.hpp"
 #include "tests/support/relay_fixture.hpp"
 
 namespace hearth::test {
@@ -18,7 +17,6 @@ class EdgeRoutes : public RelayTest {
 
   static PeerUp server(const seal::Identity& who, Role role, Millis round_trip = 1ms) {
     auto info = peer(who, role);
-    info.features = link::feature_edge;
     info.round_trip = round_trip;
     return {info};
   }
@@ -239,12 +237,6 @@ TEST_F(EdgeRoutes, WaitsForASuperPeerButNotForEver) {
   EXPECT_EQ(ordered<edge::RouteFound>(), 1U);
 }
 
-TEST_F(EdgeRoutes, SaysNothingToAnOlderServer) {
-  EXPECT_TRUE(machine.step(PeerUp{peer(directory, Role::directory)}, now).asks.empty());
-  want();
-  EXPECT_TRUE(last.asks.empty());
-}
-
 TEST_F(EdgeRoutes, ShowsARefusedPermit) {
   const auto token = machine.step(server(self, Role::super_peer), now).asks.at(0).token;
   last = machine.step(Answered{token, Error{ErrorCode::certificate_invalid, ""}}, now);
@@ -257,7 +249,14 @@ TEST_F(EdgeRoutes, NoticesADrainAndStillRoutesThroughThatSuperPeer) {
   const auto region = [this] {
     return only<edge::EdgeStatus>(last.commands).at(0).regions.at(nodes().find(self.id)->region);
   };
-  const auto ask_again = [this] { return machine.step(TimerFired{1}, now += 2s).asks.at(0).token; };
+  const auto ask_again = [this] {
+    const auto asks = machine.step(TimerFired{1}, now += 2s).asks;
+    const auto token_of = [&](const auto& who) {
+      return std::ranges::find(asks, who.id, &Ask::to)->token;
+    };
+    last = machine.step(Answered{token_of(directory), envelope(directory, Accepted{})}, now);
+    return token_of(self);
+  };
   EXPECT_EQ(region().super_peers_open, 1U);
 
   last = machine.step(Answered{ask_again(), Error{ErrorCode::stopping, ""}}, now);
@@ -286,7 +285,7 @@ TEST_F(EdgeRoutes, KeepsKnownRoutesWhenStrangersMakeUpNames) {
   EXPECT_NE(cache.find(edge::label_of(home.id)), nullptr);
 }
 
-TEST_F(EdgeRoutes, AShortAddressKeepsDirectoriesOnlyBesideAnOlderServer) {
+TEST_F(EdgeRoutes, AShortAddressIsToldToSuperPeersAndKeepsNoDirectory) {
   edge::BrowserDialMachine dialler(home.id, nodes());
   bool are_kept = false;
   const auto step = [&](const auto& input) {
@@ -296,26 +295,12 @@ TEST_F(EdgeRoutes, AShortAddressKeepsDirectoriesOnlyBesideAnOlderServer) {
     }
     return out;
   };
-  const auto meet = [&](const seal::Identity& who, Role role, bool is_newer) {
-    auto met = server(who, role);
-    met.peer.features |= is_newer ? link::feature_names : 0;
-    return step(met);
-  };
   step(edge::TakeName{true});
   step(edge::EnableBrowsers{true});
-  const auto token = meet(directory, Role::directory, true).asks.at(0).token;
+  const auto token = step(server(directory, Role::directory)).asks.at(0).token;
   step(Answered{token, envelope(directory, edge::EdgeDescribed{{"homes.test"}})});
-  const auto told = meet(self, Role::super_peer, true).tells.at(0).envelope;
+  const auto told = step(server(self, Role::super_peer)).tells.at(0).envelope;
   EXPECT_TRUE(unpack<edge::DescribeEdge>(told).value().takes_name);
-  EXPECT_FALSE(are_kept);
-
-  EXPECT_TRUE(meet(self, Role::super_peer, false).tells.empty()) << "it would end the session";
-  EXPECT_TRUE(are_kept);
-  meet(self, Role::super_peer, true);
-  meet(directory, Role::directory, false);
-  step(PeerDown{directory.id, 1});
-  EXPECT_TRUE(are_kept) << "also while that directory restarts";
-  meet(directory, Role::directory, true);
   EXPECT_FALSE(are_kept);
 }
 

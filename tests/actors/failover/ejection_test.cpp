@@ -2,7 +2,6 @@
 
 #include "actors/client/resume_policy.hpp"
 #include "messages/home/sealed_request.hpp"
-#include "messages/link/features.hpp"
 #include "tests/support/relay_fixture.hpp"
 
 namespace hearth::relay {
@@ -101,9 +100,7 @@ class EjectedRelay : public test::RelayTest {
   /// One household reports, and the directory answers so many requests of the line test in time.
   std::size_t told_after_line_test(int answered) {
     boot();
-    auto near = peer(directory, Role::directory);
-    near.features = link::feature_service;
-    last = bench->step(PeerUp{near});
+    last = up(directory, Role::directory);
     EXPECT_EQ(household_reports(1), 0U);
     for (std::uint32_t padding = 0; !last.asks.empty(); padding = 128U << 10U) {
       const auto request = unpack<directory::ListSuspended>(last.asks.back().envelope);

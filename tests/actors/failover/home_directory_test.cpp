@@ -18,6 +18,7 @@ class HomeDirectory : public HomeMachineTest {
     effects = bench.step(listed);
     peer_up(distant_, Role::directory, 7, false);
     tell(book.page());
+    peer_up(gateway, Role::client, 3, true);  // An unused home would stop asking.
   }
   /// Answers the next round of questions, and returns who was asked.
   std::vector<NodeId> poll(bool near_one_fails) {

@@ -21,7 +21,7 @@ constexpr Instant loss{1h};
 
 PeerInfo server_of_size(std::uint64_t size) {
   PeerInfo server;
-  server.features = size << link::size_shift | link::sign_of_overload | link::feature_forgetting;
+  server.features = size << link::size_shift | link::sign_of_overload | link::feature_floor;
   return server;
 }
 

@@ -39,7 +39,7 @@ TEST_F(HomeClosing, EndsTheSessionsAndStreamsOfAll) {
   for (const auto& command : effects.commands) {
     if (const auto* end = std::get_if<EndStreams>(&command)) {
       ended.insert(end->client);
-    } else {
+    } else if (!std::holds_alternative<link::ParkingWish>(command)) {
       EXPECT_EQ(std::get<RaiseAlarm>(command).why.code, ErrorCode::account_closed);
       ++alarms;
     }

@@ -1,7 +1,6 @@
 // A home that nobody uses leaves its directories, and asks them again before it lets anybody in.
 
 #include "messages/home/library_question.hpp"
-#include "messages/link/features.hpp"
 #include "tests/actors/home/home_guests_fixture.hpp"
 
 namespace hearth::home::guests {
@@ -11,8 +10,6 @@ using namespace std::chrono_literals;
 
 class HomeDormancy : public HomeGuests {
  public:
-  HomeDormancy() { features = link::feature_idle; }
-
   void doze() {
     for (int i = 0; i < 5 && !idle.is_dormant; ++i) {
       bench.now += 31s;
@@ -168,12 +165,6 @@ TEST_F(HomeDormancy, StaysAwakeForASessionAndEndsStreamsThatHaveNone) {
   pass(11s);
   EXPECT_TRUE(idle.is_dormant);
   EXPECT_FALSE(ends.empty());
-}
-
-TEST_F(HomeGuests, StaysAwakeWithServersThatCannotWakeIt) {
-  pass(2min);
-  pass(2min);
-  EXPECT_EQ(idle, (Idle{true, false}));
 }
 
 }  // namespace

@@ -79,7 +79,6 @@ class HomeGuests : public ::testing::Test {
                bool tunnelled = false) {
     PeerInfo peer{who.id, role, who.keys, session, tunnelled, test::noon, {}, secret_of(9)};
     peer.handshake_hash.fill(static_cast<std::uint8_t>(session));
-    peer.features = features;
     take(bench.step(PeerUp{peer}));
   }
   void take(HomeEffects from) {
@@ -187,7 +186,6 @@ class HomeGuests : public ::testing::Test {
   std::set<NodeId> dropped;
   std::vector<Reply> late_replies;
   Idle idle;
-  std::uint64_t features = 0;      ///< Of all peers.
   std::vector<AccountId> fetched;  ///< Chains of other accounts.
   test::FixedClock clock;
   test::Disk disk;

@@ -299,5 +299,18 @@ TEST_F(HomeGuestStreams, BytesAreOfWhatIsShared) {
   EXPECT_EQ(stream("Private/a.mp3", StreamPart::art), ErrorCode::item_unknown);
 }
 
+TEST_F(HomeGuests, ADeviceOf07IsRefusedAndNamedOnceUntilItIsUpgraded) {
+  PeerInfo old{owner.id, Role::client, owner.keys, 20, true, test::noon, {}, secret_of(9)};
+  old.features = hearth::testing::features_of_0_7;
+  const auto alarm = std::get<RaiseAlarm>(bench.step(PeerUp{old}).commands.at(0)).why;
+  EXPECT_EQ(alarm.code, ErrorCode::version_unsupported);
+  EXPECT_FALSE(alarm.detail.empty());
+  EXPECT_TRUE(bench.step(PeerUp{old}).commands.empty());
+  EXPECT_EQ(outcome(owner, BrowseItems{{}, {}, 10}), ErrorCode::version_unsupported);
+  EXPECT_EQ(outcome(owner, RenewTicket{}), ErrorCode::version_unsupported);
+  peer_up(owner, Role::client, 21, true);
+  EXPECT_EQ(outcome(owner, BrowseItems{{}, {}, 10}), ErrorCode::none);
+}
+
 }  // namespace
 }  // namespace hearth::home::guests

@@ -126,6 +126,8 @@ TEST_F(HomeMachineTest, ARevokedClientLosesSessionAndStreams) {
   effects = bench.step(TimerFired{1});
   tell(book.revoke(gateway, owner).page(3));
   ASSERT_NE(find_order<DropPeer>(effects), nullptr);
+  std::erase_if(effects.commands,
+                [](const auto& each) { return std::holds_alternative<link::ParkingWish>(each); });
   ASSERT_EQ(effects.commands.size(), 1U);
   EXPECT_EQ(std::get<EndStreams>(effects.commands[0]).client, gateway.id);
   EXPECT_FALSE(ask(gateway, Role::client, DescribeHome{}).ok());

@@ -3,7 +3,6 @@
 #include "actors/home/attachments.hpp"
 #include "actors/home/directory_schedule.hpp"
 #include "actors/home/guest_accounts.hpp"
-#include "messages/link/features.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -34,11 +33,10 @@ const NodeId first = numbered<NodeId>(1);
 const NodeId second = numbered<NodeId>(2);
 const NodeId third = numbered<NodeId>(3);
 
-PeerInfo peer_of(const NodeId& node, std::uint64_t session, std::uint64_t features = 0) {
+PeerInfo peer_of(const NodeId& node, std::uint64_t session) {
   PeerInfo peer;
   peer.node = node;
   peer.session = session;
-  peer.features = features;
   return peer;
 }
 
@@ -241,7 +239,7 @@ class AttachmentsTest : public ::testing::Test {
  public:
   AttachmentsTest() {
     attachments.up(peer_of(first, 1), start);
-    attachments.up(peer_of(second, 2, link::feature_idle), start);
+    attachments.up(peer_of(second, 2), start);
   }
 
   template <class Order>
@@ -307,13 +305,6 @@ TEST_F(AttachmentsTest, PutsOneThatIsBeingLeftOnATicketOnlyIfThereIsNoOther) {
   EXPECT_THAT(attachments.for_ticket(), ElementsAre(first));
   ASSERT_TRUE(attachments.accepted(second));
   EXPECT_THAT(attachments.for_ticket(), ElementsAre(second));
-}
-
-TEST_F(AttachmentsTest, WakesTheHomeOnlyThroughASuperPeerWithThatFeature) {
-  ASSERT_TRUE(attachments.accepted(first));
-  EXPECT_FALSE(attachments.can_wake_home());
-  ASSERT_TRUE(attachments.accepted(second));
-  EXPECT_TRUE(attachments.can_wake_home());
 }
 
 }  // namespace

@@ -123,10 +123,11 @@ TEST_F(LanSessions, AHomeWithItsServersIsQuietAndTakesNone) {
   home->wait(1s);
   servers_return();
   const auto batches = disk.log.last_batch();
-  home->wait(10min);
+  home->wait(30s);
+  EXPECT_FALSE(home->door_passes());
+  home->wait(10min);  // It is dormant by then, and its door lets a gateway knock.
   EXPECT_TRUE(home->beacons.empty());
   EXPECT_EQ(disk.log.last_batch(), batches);
-  EXPECT_FALSE(home->door_passes());
   EXPECT_FALSE(home->lets_in(owner)) << "it would be a way round a suspension";
 }
 

@@ -1,6 +1,8 @@
 // Who dials whom, when, and which connection stays.
 
 #include "actors/link/dial_plan.hpp"
+#include "messages/envelope/codec.hpp"
+#include "messages/seal/edge_permit.hpp"
 #include "tests/support/link_world.hpp"
 
 #include <gtest/gtest.h>
@@ -190,6 +192,46 @@ TEST(DialPlan, JittersBySeed) {
   };
   EXPECT_EQ(first_pause(1), first_pause(1));
   EXPECT_NE(first_pause(1), first_pause(2));
+}
+
+TEST_F(LinkDial, AdmitsAServerOf08AndNamesOneOf07) {
+  auto& a = first();
+  auto server = super_peer;
+  server.features = features_of_0_7;
+  EXPECT_TRUE(RawPeer(world, a, server).is_closed());
+  EXPECT_TRUE(a.up.empty());
+  EXPECT_EQ(a.rejected[Rejection::version], 1);
+  EXPECT_EQ(a.outdated, std::set{server.identity.id});
+  server.features = features_of_0_8;
+  EXPECT_FALSE(RawPeer(world, a, server).is_closed());
+}
+
+TEST_F(LinkDial, LeavesAServerOf07ThatItHasDialledAndTriesItSeldom) {
+  auto server = directory_b;
+  server.features = features_of_0_7;
+  world.add(server, "directory-b");
+  auto& a = first();
+  world.order(a, Dial{server.identity.id});
+  world.pass(Millis(60'000));
+  EXPECT_TRUE(a.up.empty());
+  EXPECT_EQ(a.outdated, std::set{server.identity.id});
+  EXPECT_LE(a.counted[LinkCount::dialled], 30);
+}
+
+TEST_F(LinkDial, KeepsAClientOf07UntilItShowsThePermitOfAnEdge) {
+  auto& a = first();
+  auto client = phone;
+  client.features = features_of_0_7;
+  RawPeer peer(world, a, client);
+  Header header;
+  header.from = {client.identity.id, "edge"};
+  header.to = {a.id(), "accounts"};
+  peer.say(FrameKind::request, 1, pack(header, edge::IntroduceEdge{Bytes(8)}));
+  EXPECT_TRUE(!peer.is_closed() && a.outdated.empty()) << "a stranger must not fail a check";
+  const auto permit = seal::sign_edge_permit(client.identity.id, {"homes.test"}, a.self.identity);
+  peer.say(FrameKind::request, 2, pack(header, edge::IntroduceEdge{permit}));
+  EXPECT_TRUE(peer.is_closed());
+  EXPECT_EQ(a.outdated, std::set{client.identity.id});
 }
 
 }  // namespace

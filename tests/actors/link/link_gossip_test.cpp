@@ -60,9 +60,9 @@ TEST_F(LinkGossip, AListLongerThanAFrameArrivesWhole) {
   EXPECT_EQ(house.machine.nodes(), newer);
 }
 
-TEST_F(LinkGossip, APeerWithoutTheFeatureIsSentNoNewFrames) {
-  const LinkSelf old{identity_of(20), Role::client, ""};
-  RawPeer peer(world, server, old);
+TEST_F(LinkGossip, APeerWithoutASignedListIsSentNone) {
+  const LinkSelf listless{identity_of(20), Role::client, ""};
+  RawPeer peer(world, server, listless);
   publish(server, newer);
   peer.exchange();
   EXPECT_TRUE(peer.is_proven() && !peer.is_closed());

@@ -7,7 +7,6 @@
 #include "actors/link/keep_alive.hpp"
 #include "actors/link/session_table.hpp"
 #include "actors/link/twin_arbiter.hpp"
-#include "messages/link/features.hpp"
 #include "tests/support/link_cluster.hpp"
 
 #include <gtest/gtest.h>
@@ -36,7 +35,6 @@ PeerInfo info_of(const LinkSelf& peer) {
   PeerInfo info;
   info.node = peer.identity.id;
   info.role = peer.role;
-  info.features = feature_idle;
   info.round_trip = Millis{10};
   return info;
 }

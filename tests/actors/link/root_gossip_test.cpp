@@ -51,10 +51,6 @@ struct RootGossip : ::testing::Test {
   }
 
   void deliver(std::uint64_t from, std::uint64_t to, OutFrame frame) {
-    if (to == old_home) {
-      to_old_home.push_back(std::move(frame.raw));
-      return;
-    }
     nodes[to].received += frame.raw.size();
     if (frame.header.kind == FrameKind::node_list) {
       static_cast<void>(nodes[to].gossip.adopt(frame.raw));
@@ -68,23 +64,12 @@ struct RootGossip : ::testing::Test {
     settle();
   }
 
-  /// Release 0.6.0 announces its version with the correlation 0.
-  void attach_old_home() {
-    for (const auto relay : relays) {
-      nodes[relay].gossip.add(old_home, Role::home);
-      ASSERT_TRUE(nodes[relay].gossip.on_version(old_home, Bytes(24), 0));
-    }
-    settle();
-  }
-
-  static constexpr std::uint64_t old_home = 100;
   std::array<seal::Identity, 2> keys{identity_of(1), identity_of(2)};
   seal::RootKeys founding{keys[0].keys.signing, keys[1].keys.signing};
   Bytes changed =
       seal::with_root_changes(list_by(2, seal::first_serial_of(1)),
                               seal::add_root_change({}, founding, keys, {keys[1], identity_of(3)}));
   Instant now{};
-  std::vector<Bytes> to_old_home;
   std::deque<Node> nodes;
   std::uint64_t directory = add(Role::directory, {});
   std::vector<std::uint64_t> relays{add(Role::super_peer, {directory}),
@@ -111,23 +96,15 @@ TEST_F(RootGossip, AHomeReceivesNoMoreBytesForAListAfterAChangeThanBefore) {
   EXPECT_EQ(nodes[home].gossip.signed_list(), nodes[directory].gossip.signed_list());
 }
 
-TEST_F(RootGossip, AnOlderReleaseIsSentTheListWithoutTheChain) {
-  publish(changed);
-  attach_old_home();
-  EXPECT_EQ(to_old_home.back(), list_by(2, seal::first_serial_of(1)));
-}
-
 TEST_F(RootGossip, TheDirectoryCountsEachHomeOnceWhileItIsAttached) {
   add(Role::home, relays);
-  attach_old_home();
-  EXPECT_EQ(nodes[directory].gossip.census(), (RootCensus{.too_old = 1}));
   publish(changed);
-  EXPECT_EQ(nodes[directory].gossip.census(), (RootCensus{.following = 2, .too_old = 1}));
+  EXPECT_EQ(nodes[directory].gossip.census(), (RootCensus{.following = 2}));
   for (const auto relay : relays) {
-    nodes[relay].gossip.remove(old_home);
+    nodes[relay].gossip.remove(home);
   }
   settle();
-  EXPECT_EQ(nodes[directory].gossip.census(), (RootCensus{.following = 2}));
+  EXPECT_EQ(nodes[directory].gossip.census(), (RootCensus{.following = 1}));
 }
 
 TEST_F(RootGossip, WhoeverRefusesAChangeIsCountedAsBehind) {

@@ -5,7 +5,6 @@
 #include "actors/link/parking_policy.hpp"
 #include "messages/home/list_messages.hpp"
 #include "messages/home/trust_messages.hpp"
-#include "messages/link/features.hpp"
 #include "messages/link/frame.hpp"
 #include "tests/support/relay_fixture.hpp"
 
@@ -167,8 +166,7 @@ class ParkingPermission : public RelayTest {
   }
   void SetUp() override {
     boot();
-    for (auto info : {peer(home, Role::home), peer(client, Role::client)}) {
-      info.features = link::feature_parking;
+    for (const auto& info : {peer(home, Role::home), peer(client, Role::client)}) {
       EXPECT_EQ(told(bench->step(PeerUp{info})), Told{}) << "a session alone earns no place";
     }
     EXPECT_EQ(told(send(home, Role::home, relay::AttachHome{certificate(directory, home.keys)})),

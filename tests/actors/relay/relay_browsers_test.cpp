@@ -1,7 +1,6 @@
 // What a super-peer does for the browsers that an edge passes on.
 
 #include "messages/edge/edge_messages.hpp"
-#include "messages/link/features.hpp"
 #include "messages/relay/relay_events.hpp"
 #include "tests/support/relay_fixture.hpp"
 
@@ -19,9 +18,7 @@ class RelayBrowsers : public RelayTest {
     relay::RelayLimits limits;
     limits.browsers = {.strangers = 8, .strangers_per_home = 3, .vouched_per_home = 2};
     boot(limits);
-    auto info = peer(home, Role::home);
-    info.features = link::feature_edge | link::feature_wind_down;
-    bench->step(PeerUp{info});
+    up(home, Role::home);
     ASSERT_EQ(attach(), ErrorCode::none);
     up(client, Role::client);
     introduce(false);
@@ -85,14 +82,6 @@ TEST_F(RelayBrowsers, TakesBrowsersOnlyFromAnEdge) {
   up(stranger, Role::client);
   const auto out = open_from(stranger, "192.0.2.1");
   EXPECT_EQ(only<relay::DenyOpen>(out.commands).at(0).reason, ErrorCode::not_allowed);
-}
-
-TEST_F(RelayBrowsers, SendsAnOlderHomeNothing) {
-  up(home, Role::home);
-  ASSERT_EQ(attach(), ErrorCode::none);
-  const auto out = open_from(client, "192.0.2.1");
-  EXPECT_EQ(only<relay::DenyOpen>(out.commands).at(0).reason, ErrorCode::home_outdated);
-  EXPECT_TRUE(out.asks.empty());
 }
 
 TEST_F(RelayBrowsers, ChargesEveryByteOnceTheHomeHasVouchedAndNoneBefore) {
@@ -210,16 +199,11 @@ TEST_F(RelayBrowsers, TellsTheHomeOnceOfEachConnectionOfALeavingEdgeWhenItIsNoLo
   EXPECT_TRUE(bench->effects.tells.empty());
 }
 
-TEST_F(RelayBrowsers, EndsAnOlderHomesIdleConnectionItselfWhenTheEdgeLeaves) {
-  auto older = peer(home, Role::home);
-  older.features = link::feature_edge;
-  bench->step(PeerUp{older});
-  ASSERT_EQ(attach(), ErrorCode::none);
+TEST_F(RelayBrowsers, EndsAnIdleConnectionItselfWhenTheEdgeLeaves) {
   const auto idle = connect();
   tick_after(relay::BrowserPairs::unused_patience);
   EXPECT_TRUE(cut.empty());
   introduce(true);
-  EXPECT_TRUE(bench->effects.tells.empty()) << "it would end the session";
   tick_after(Millis{500});
   EXPECT_EQ(cut, std::vector{idle});
 }

@@ -4,6 +4,7 @@
 
 #include "tests/support/relay_fixture.hpp"
 
+#include <map>
 #include <set>
 
 namespace hearth::relay {
@@ -328,6 +329,54 @@ TEST_F(RelayMachineTest, AnswersARequestOfASessionThatIsOver) {
   gather();
   bench->step(PeerDown{home.id, 1});
   EXPECT_EQ(attach(), ErrorCode::unreachable);
+}
+
+TEST_F(RelayMachineTest, RefusesAHomeOf07UntilItComesBackUpgraded) {
+  boot();
+  auto info = peer(home, Role::home);
+  info.features = hearth::testing::features_of_0_7;
+  bench->step(PeerUp{info});
+  EXPECT_EQ(attach(), ErrorCode::version_unsupported);
+  EXPECT_TRUE(bench->machine().homes().empty());
+  EXPECT_EQ(bench->machine().counts().outdated_homes, 1U);
+  info.features = hearth::testing::features_of_0_8;
+  bench->step(PeerUp{info});
+  EXPECT_EQ(attach(), ErrorCode::none);
+  EXPECT_EQ(bench->machine().counts().outdated_homes, 0U);
+}
+
+/// Each asks at every tick of its own at which no request is open, and gives up after 3 s.
+TEST_F(RelayMachineTest, HoldsAThousandOutdatedHomesToOneRequestInTwoSeconds) {
+  constexpr std::size_t homes = 1000;
+  boot();
+  std::map<NodeId, std::optional<Instant>> asked_at;
+  for (std::size_t i = 0; i < homes; ++i) {
+    auto info = peer(home, Role::home);
+    info.node = {{4, static_cast<std::uint8_t>(i >> 8U), static_cast<std::uint8_t>(i)}};
+    info.features = hearth::testing::features_of_0_7;
+    bench->step(PeerUp{info});
+    asked_at[info.node].reset();
+  }
+  const auto take = [&](const Effects& effects) {
+    for (const auto& reply : effects.replies) {
+      EXPECT_EQ(reply.answer.error().code, ErrorCode::version_unsupported);
+      const auto waited = bench->now - std::exchange(asked_at.at(reply.to.node), {}).value();
+      EXPECT_TRUE(waited == 0s || (waited <= 2s && !reply.to.received));
+    }
+  };
+  const auto request = envelope(home, AttachHome{});
+  std::size_t requests = 0;
+  for (const auto end = bench->now + 20s; bench->now < end; pass(500ms)) {
+    take(bench->step(TimerFired{1}));
+    for (auto& [id, since] : asked_at) {
+      if (!since) {
+        since = bench->now;
+        ++requests;
+        take(bench->step(Delivered{ReplyTo{id, 1, requests, since}, id, Role::home, 1, request}));
+      }
+    }
+  }
+  EXPECT_EQ(requests, homes * (1 + 10));
 }
 
 }  // namespace

@@ -4,7 +4,6 @@
 #include "actors/relay/relay_machine.hpp"
 #include "messages/base/limits.hpp"
 #include "messages/edge/edge_messages.hpp"
-#include "messages/link/features.hpp"
 #include "tests/support/relay_fixture.hpp"
 
 #include <algorithm>
@@ -109,19 +108,6 @@ TEST_F(RelayPresence, ReportsAShortAddressThatWasToldBeforeTheHomeAttached) {
   reports(up(directory, Role::directory), directory);
   EXPECT_EQ(reports(refuse(ErrorCode::sequence_moved), directory).at(0).takes_name,
             std::vector{true});
-}
-
-TEST_F(RelayPresence, WakesHomesWithShortAddressesWhenOnlyOlderDirectoriesAreLeft) {
-  gather();
-  ask(home, Role::home, edge::DescribeEdge{true});
-  auto newer = peer(directory, Role::directory);
-  newer.features = link::feature_names;
-  bench->step(PeerUp{newer});
-  up(far_directory, Role::directory);
-  EXPECT_TRUE(only<WakeHome>(tick(500ms).link).empty());
-  bench->step(PeerDown{directory.id, 1});
-  EXPECT_EQ(only<WakeHome>(tick(500ms).link).at(0).home, home.id);
-  EXPECT_TRUE(only<WakeHome>(tick(500ms).link).empty());
 }
 
 /// A directory hears of `count` homes, some of which leave while it is told.

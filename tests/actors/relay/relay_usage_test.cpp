@@ -1,7 +1,6 @@
 // What a super-peer meters and for whom, and how the account's group comes to hear of it.
 
 #include "actors/relay/relay_machine.hpp"
-#include "messages/link/features.hpp"
 #include "messages/relay/relay_events.hpp"
 #include "tests/support/relay_fixture.hpp"
 
@@ -276,7 +275,7 @@ TEST_F(RelayUsage, BeginsNoStreamOfAnAccountThatHasUsedUpItsQuota) {
   EXPECT_TRUE(told().empty());
 
   pass(limits::ticket_renewal);
-  EXPECT_EQ(ask(client, Role::client, PresentTicket{home.id, ticket()}), ErrorCode::none);
+  EXPECT_EQ(ask(client, Role::client, PresentTicket{home.id, ticket()}), ErrorCode::quota_exceeded);
   EXPECT_EQ(told(limits::ticket_renewal), bill)
       << "by telling the same it asks whether that is still so";
   EXPECT_TRUE(only<CutPairs>(last.commands).empty()) << "what runs goes on";
@@ -286,9 +285,6 @@ TEST_F(RelayUsage, BeginsNoStreamOfAnAccountThatHasUsedUpItsQuota) {
 
 TEST_F(RelayUsage, TellsAClientThatFetchesSmallObjectsWhenTheQuotaIsUsedUp) {
   gather_all();
-  auto newer = peer(client, Role::client, 1);
-  newer.features = link::feature_small;
-  bench->step(PeerUp{newer});
   EXPECT_EQ(ask(client, Role::client, PresentTicket{home.id, ticket()}), ErrorCode::none);
   meter(play(), 100);
   told();
