@@ -25,6 +25,10 @@ constexpr std::int64_t together_ms = 2000;
 /// Seeks at most this far apart share one entry in the undo history. The interval is short, so that
 /// undoing them together discards no more viewing between two seeks than one skip on a TV.
 constexpr std::int64_t skip_run_ms = 30'000;
+/// Players save no place in the first minute, so the first skip that leaves it ends before this.
+constexpr std::uint64_t first_skip_end_ms = 90'000;
+/// A longer move is a tap on the seek bar or a chapter, and no run of skips.
+constexpr std::int64_t skips_max_ms = 300'000;
 /// When the undo history exceeds its limit on item ids, only entries with more ids than this are
 /// chosen for eviction. A history full of smaller ones still has room for one of the largest size.
 constexpr std::size_t small_entry_ids_max =
@@ -235,7 +239,23 @@ struct EntryWriter {
       entry.step.file = items.id(files[left_at]);
       entry.step.position_ms = last.position_ms;
     }
+    const bool may_be_midway =
+        is_far && from_ms < first_skip_end_ms && moved_ms > 0 && moved_ms <= skips_max_ms;
+    if (const auto* first = may_be_midway ? first_start_just_before(entry) : nullptr) {
+      entry.marks = first->marks;  // The run began where no place is kept: at the beginning.
+      entry.step.position_ms = 0;
+    }
     return entry;
+  }
+
+  /// Returns the history's latest entry, if it has just given the file of `move` its first place.
+  [[nodiscard]] const HistoryEntry* first_start_just_before(const HistoryEntry& move) const {
+    const auto& entries = data.history().entries();
+    const auto* last = entries.empty() ? nullptr : &entries.back();
+    const bool is_first = last != nullptr && last->step.kind == HistoryKind::start &&
+                          last->step.file.is_zero() && last->step.item == move.step.file &&
+                          std::abs(move.step.at_ms - last->step.at_ms) <= skip_run_ms;
+    return is_first ? last : nullptr;
   }
 
   /// Builds the undo entry that saves the old queue. `queue.index` is not validated yet.

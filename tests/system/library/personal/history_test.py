@@ -163,6 +163,14 @@ class BoundsTest(HistorySite):
         self.undo(jump)
         self.assertEqual(self.marks()["Salt"][2], 700_000)
 
+    def test_a_run_of_skips_from_the_first_minute_leads_back_to_the_beginning(self) -> None:
+        for press in range(2, 9):  # A player saves no place at 0:04 and 0:34.
+            self.place("Salt", 4 + 30 * press, HOUR - 500 * press)
+        (jump,) = (each for each in self.history() if each["kind"] == "jump")
+        self.assertEqual(jump.get("positionMs", 0), 0)
+        self.undo(jump)
+        self.assertNotIn("Salt", self.titles("resume"))
+
     def test_one_kind_of_entry_makes_room_among_its_own(self) -> None:
         for title, album in (("Anchor", "Shore"), ("Daisy", "Meadow")):
             self.queue(title, query=f"list={self.ids[album]}&ageMs={9 * HOUR}")
