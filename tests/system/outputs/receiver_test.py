@@ -10,7 +10,7 @@ from cluster import wait_for
 from ffmpeg_tools import make
 from outputs import upnp
 from outputs.dlna_site import Home
-from outputs.household_tv_test import LAN_PORT, TAILSCALE_PEER, Address
+from outputs.household_tv_site import LAN_PORT, TAILSCALE_PEER, Address
 from outputs.tv_site import H264
 
 WISH = {"mimes": ["video/mp4"], "codecs": [{"codec": "h264"}], "forReceiver": True}

@@ -6,7 +6,7 @@ Only commands, flags and routes of commit bfa0fdaa are used.
 from typing import Any
 
 from cluster import wait_for
-from outputs.household_tv_test import Address
+from outputs.household_tv_site import Address
 from outputs.screen_test import Page
 from releases.compat_family import LAN_PORT
 from releases.compat_history import HistorySite

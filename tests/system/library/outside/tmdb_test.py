@@ -10,7 +10,7 @@ from access.family_site import make_song, titles
 from home.lan_test import Phone
 from library.outside.outside_services import ANN, API_KEY, READ_TOKEN, colour_of
 from library.outside.outside_site import OutsideSite
-from outputs.household_tv_test import LAN_PORT, Address
+from outputs.household_tv_site import LAN_PORT, Address
 from outputs.screen_test import Page
 from servers.serve_test import NOT_FOUND, USAGE
 from suite import long_only
