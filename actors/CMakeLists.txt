@@ -44,7 +44,7 @@ hearth_layer(machines FOLDER actors
     library/changes/change_records.cpp library/changes/earlier_imports.cpp
     library/changes/earlier_relinks.cpp
     library/changes/import_index.cpp library/changes/inheritance.cpp
-    library/changes/history_records.cpp
+    library/changes/history_records.cpp library/changes/sent_changes.cpp
     library/changes/late_changes.cpp library/changes/personal_import.cpp
     library/changes/personal_library.cpp library/changes/playlist_copies.cpp
     library/changes/recording_tracker.cpp library/changes/relinker.cpp library/changes/witnesses.cpp
@@ -160,7 +160,7 @@ hearth_layer(machines FOLDER actors
     library/changes/change_records.hpp library/changes/earlier_imports.hpp
     library/changes/earlier_relinks.hpp
     library/changes/import_index.hpp library/changes/inheritance.hpp
-    library/changes/history_records.hpp
+    library/changes/history_records.hpp library/changes/sent_changes.hpp
     library/changes/late_changes.hpp library/changes/personal_library.hpp
     library/changes/playlist_copies.hpp library/changes/recording_tracker.hpp
     library/changes/relinker.hpp library/changes/witnesses.hpp

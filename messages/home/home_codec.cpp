@@ -137,7 +137,10 @@ std::size_t home::encoded_bytes_max(const Item& item) {
           : struct_bytes<wire::PlaylistFacts>() + blob_bytes(playlist.comment.size()) +
                 blob_bytes(playlist.rules.size()) + blob_bytes(playlist.author.size()) +
                 blob_bytes(playlist.problem.size());
-  return struct_bytes<wire::Item>() + playlist_bytes + 3 * blob_bytes(ItemId::size) +
+  const auto chosen_bytes =
+      item.context.languages.chosen.size() *
+      (sizeof(capnp::word) + struct_bytes<wire::ChosenTracks>() + blob_bytes(ItemId::size));
+  return struct_bytes<wire::Item>() + playlist_bytes + chosen_bytes + 3 * blob_bytes(ItemId::size) +
          blob_bytes(item.title.size()) + blob_bytes(item.artist.size()) +
          blob_bytes(item.album.size()) + blob_bytes(item.mime.size()) +
          blob_bytes(item.extension.size()) + blob_bytes(item.art_extension.size()) +

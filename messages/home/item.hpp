@@ -62,4 +62,12 @@ struct Item {
   friend bool operator==(const Item&, const Item&) = default;
 };
 
+/// The id under which the tracks that were chosen for `video` are kept: its series, or its card.
+[[nodiscard]] inline ItemId series_or_card_of(const Item& video) {
+  if (!video.context.film.series.is_zero()) {
+    return video.context.film.series;
+  }
+  return video.card.is_zero() ? video.id : video.card;
+}
+
 }  // namespace hearth::home

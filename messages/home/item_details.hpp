@@ -122,11 +122,23 @@ struct ItemDetails {
 
 inline constexpr std::uint8_t rating_max = 5;
 inline constexpr std::size_t language_bytes_max = 35;
+inline constexpr std::size_t chosen_tracks_max = 100;
+
+/// The tracks that a person has chosen for one film or series, by the keys of
+/// nodes/home/media/track_choice.hpp. Zero: none was chosen.
+struct ChosenTracks {
+  ItemId work = {};
+  std::uint32_t sound = 0;
+  std::uint32_t subtitles = 0;
+  friend bool operator==(const ChosenTracks&, const ChosenTracks&) = default;
+};
 
 /// The languages in which a person watches films, named as tracks name theirs.
 struct Languages {
   std::string sound = {};      ///< Empty: the film's default track.
   std::string subtitles = {};  ///< Empty: forced lines only.
+  /// These outrank the languages. The latest comes first, and a video is told only its own.
+  std::vector<ChosenTracks> chosen = {};
   friend bool operator==(const Languages&, const Languages&) = default;
 };
 

@@ -155,7 +155,8 @@ struct SaveQueue {
   friend bool operator==(const SaveQueue&, const SaveQueue&) = default;
 };
 
-/// Its answer has the view `films`.
+/// With an entry in `chosen`, it changes only what that entry has keys for. Without one, it
+/// replaces both languages, and forgets the chosen tracks. Its answer has the view `films`.
 struct SetLanguages {
   Languages languages = {};
   friend bool operator==(const SetLanguages&, const SetLanguages&) = default;

@@ -253,9 +253,16 @@ struct PersonalMarks $Codec.handWritten {
   isHidden @6 :Bool;
 }
 
+struct ChosenTracks {
+  work @0 :Data $Codec.idOrEmpty("ItemId");
+  sound @1 :UInt32;
+  subtitles @2 :UInt32;
+}
+
 struct Languages {
   sound @0 :Text $Codec.max("home::language_bytes_max");
   subtitles @1 :Text $Codec.max("home::language_bytes_max");
+  chosen @2 :List(ChosenTracks) $Codec.max("home::chosen_tracks_max") $Codec.omitEmpty;
 }
 
 struct PlaylistFacts {

@@ -330,6 +330,9 @@ TEST(Golden, FilmsAndMusicHaveTheBytesTheyAlwaysHad) {
                                    .replaced = {{id(9), item.context.marks}},
                                    .sets_languages = true};
   expect_golden("personal_rated", rated);
+  expect_golden("personal_tracks",
+                home::PersonalRecord{.change = {.languages = {"de", "", {{id(10), 33, 34}}}},
+                                     .sets_languages = true});
 }
 
 TEST(Golden, AnEntryOfAGroupHasTheBytesItAlwaysHad) {

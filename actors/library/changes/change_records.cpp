@@ -2,6 +2,7 @@
 
 #include "actors/library/changes/history_records.hpp"
 #include "actors/library/changes/inheritance.hpp"
+#include "actors/library/changes/sent_changes.hpp"
 #include "actors/library/lists/container_files.hpp"
 #include "actors/library/lists/film_marks.hpp"
 #include "actors/library/lists/history_lists.hpp"
@@ -175,7 +176,7 @@ struct RecordWriter {
   }
 
   Result<void> operator()(const SetLanguages& command) const {
-    event.languages = command.languages;
+    event.languages = languages_after(change, items.view().personal());
     return check_languages(command.languages);
   }
 

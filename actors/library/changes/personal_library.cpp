@@ -4,6 +4,7 @@
 #include "actors/library/changes/earlier_relinks.hpp"
 #include "actors/library/changes/import_index.hpp"
 #include "actors/library/changes/inheritance.hpp"
+#include "actors/library/changes/sent_changes.hpp"
 #include "actors/library/indexes/index_image.hpp"
 #include "actors/library/lists/container_files.hpp"
 #include "actors/library/lists/followed_files.hpp"
@@ -73,7 +74,7 @@ Result<std::optional<RecordDecision>> decide_first_record(const PersonalChange& 
   HEARTH_TRY(files);
   PersonalChanged event{caller.account, caller.now.time_since_epoch().count()};
   ChangeOrder order(wanted, event, items);
-  if (!order.admit()) {
+  if (is_sent_into_begun_work(wanted, items) || !order.admit()) {
     return std::optional<RecordDecision>();
   }
   auto change = wanted;
@@ -235,6 +236,9 @@ Result<ItemsPage> PersonalLibrary::make_change(const PersonalChange& wanted,
   }
   const bool drops_missing = wanted.is<RemoveFavourite>() && items.find_missing(wanted.target());
   if (!view.personal().has_applied(wanted.id)) {
+    for (const auto& [other, change] : forgetting_at_tvs(wanted, caller, log_.accounts())) {
+      HEARTH_TRY(make_change(change, {LibraryScope::all(), other, caller.now}, step));
+    }
     HEARTH_TRY_VALUE(decision,
                      decide_first_record(wanted, drops_missing, caller, step.index, items));
     if (!decision) {

@@ -74,8 +74,9 @@ Item ItemDescriber::describe(Ref ref) {
   if (!item.context.marks.is_rated && !with_paths_) {
     item.context.marks.rating = item.details.rating;
   }
+  const auto& languages = items_.view().personal().languages();
   if (item.kind == ItemKind::video || item.id == view_id(View::films)) {
-    item.context.languages = items_.view().personal().languages();
+    item.context.languages = {languages.sound, languages.subtitles};
   }
   if (ref.is_missing()) {
     item.context.file_name = name_of(*items_.view().known(), ref.slot());
@@ -96,6 +97,13 @@ Item ItemDescriber::describe(Ref ref) {
     describe_list(ref, item);
   }
   films_.describe(ref, item);
+  if (item.kind == ItemKind::video) {
+    const auto own =
+        std::ranges::find(languages.chosen, series_or_card_of(item), &ChosenTracks::work);
+    if (own != languages.chosen.end()) {
+      item.context.languages.chosen = {*own};
+    }
+  }
   item.context.picture_stamp = picture_stamp_of(items_.view(), item.context.picture);
   if (ref.is_entry() && !items_.is_folder(ref)) {
     item.context.file_name = name_of(items_.store(), ref.slot());

@@ -9,6 +9,8 @@
 #include "nodes/home/api/item_json.hpp"
 #include "nodes/home/api/json_body.hpp"
 #include "nodes/home/api/library_arguments.hpp"
+#include "nodes/home/media/playback_plan.hpp"
+#include "nodes/home/media/track_choice.hpp"
 #include "storage/input/bounded_json.hpp"
 
 #include <algorithm>
@@ -292,6 +294,49 @@ Result<void> record_change(const ApiContext& context, const PersonalRoute& route
   return {};
 }
 
+Result<home::Languages> read_tracks(const Result<home::Item>& shown, const Body& body) {
+  HEARTH_TRY(shown);
+  const auto& details = shown.value().details;
+  const auto index = [&body](const char* name) {
+    return body.contains(name) ? std::optional(body.value(name, 0U)) : std::nullopt;
+  };
+  const media::PlaybackChoices choices{.sound = index("sound"),
+                                       .subtitle = index("subtitle"),
+                                       .wants_forced_only = body.value("forcedOnly", false)};
+  if (shown.value().kind != home::ItemKind::video || choices.sound >= details.sounds.size() ||
+      choices.subtitle >= details.subtitles.size() + details.picture_subtitles.size()) {
+    return Error{ErrorCode::value_invalid,
+                 "this item has no such track: count a video's sounds and subtitles from 0"};
+  }
+  return media::languages_choosing(shown.value(), choices);
+}
+
+Result<void> record_tracks(const ApiContext& context, const http::ExchangePtr& exchange,
+                           const http::PathValues& values) {
+  using Type = JsonMember::Type;
+  const auto& request = exchange->request();
+  HEARTH_TRY_VALUE(home, home_of(values));
+  HEARTH_TRY_VALUE(item, item_of(values.at("item")));
+  const std::vector<JsonMember> members{
+      {"sound", Type::number}, {"subtitle", Type::number}, {"forcedOnly", Type::flag}};
+  HEARTH_TRY_VALUE(body, json_body(request, members));
+  HEARTH_TRY_VALUE(queried, with_query({}, request, context.now()));
+  const auto answer =
+      [exchange, urls = urls_for(context, request, home)](const Result<home::ItemsPage>& page) {
+        exchange->respond(change_response(page, false, urls));
+      };
+  const auto record = [&library = context.library, home, body, id = queried.id,
+                       answer](const Result<home::Item>& shown) {
+    if (const auto languages = read_tracks(shown, body)) {
+      library.record(home, {home::SetLanguages{languages.value()}, id}, answer);
+    } else {
+      answer(languages.error());
+    }
+  };
+  context.library.show(home, item, record);
+  return {};
+}
+
 }  // namespace
 
 Result<home::ChangeId> change_id_in(const http::Query& query) {
@@ -319,6 +364,10 @@ void add_personal_routes(http::Router& router, const ApiContext& context) {
                  return record_change(context, route, exchange, values);
                }));
   }
+  router.add({"PUT", "/api/v1/homes/{home}/items/{item}/tracks"},
+             answering_errors([context](const auto& exchange, const auto& values) {
+               return record_tracks(context, exchange, values);
+             }));
 }
 
 }  // namespace hearth::gateway

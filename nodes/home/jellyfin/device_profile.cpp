@@ -265,7 +265,7 @@ media::PlaybackPlan plan_with_own_menus(const DeviceProfile& profile, home::Item
                                         const media::DeviceAbilities& device,
                                         media::PlaybackChoices choices) {
   auto sound = choices.sound;
-  if (!sound && !item.context.languages.sound.empty()) {
+  if (!sound && (!item.context.languages.sound.empty() || media::chosen_sound(item))) {
     sound = media::preferred_sound(item, [](const home::SoundTrack& /*track*/) { return true; });
   }
   for (std::uint32_t at = 0; sound && at < item.details.sounds.size(); ++at) {

@@ -66,10 +66,10 @@ void record_report(const CallPtr& call, const home::Item& item, Report report) {
   call->app->source.record(call->server.home, {*command}, answer);
 }
 
-/// The person's languages after a report. A report names the tracks that play, whoever chose them.
+/// What the person has chosen in a report. A report names the tracks that play, whoever chose them.
 /// So a track counts as chosen if it has changed since the player's last report, or in the first
 /// report if neither the file nor the person's languages would lead to it.
-home::Languages languages_after(Call& call, const home::Item& film) {
+media::PlaybackChoices tracks_chosen_in(Call& call, const home::Item& film) {
   constexpr std::size_t playbacks_max = 64;
   auto& playbacks = call.app->tracks;
   if (playbacks.size() > playbacks_max) {
@@ -80,41 +80,39 @@ home::Languages languages_after(Call& call, const home::Item& film) {
     const auto had = std::exchange(before, index);
     return had ? had != index : is_unusual;
   };
-  const auto take = [](const std::string& chosen, std::string& language) {
-    if (!language_tag(chosen).empty() && !is_same_language(chosen, language)) {
-      language = language_tag(chosen);
-    }
-  };
-  auto languages = film.context.languages;
+  media::PlaybackChoices choices;
   const auto sound_index = call.in.number("AudioStreamIndex");
   if (const auto at = track_at(film, TrackKind::sound, sound_index)) {
     const auto sound = media::sound_of(film, at);
-    const bool is_unusual = !is_same_language(sound.language, media::sound_of(film, {}).language);
-    if (is_chosen(last[0], sound_index, is_unusual) && !sound.is_commentary) {
-      take(sound.language, languages.sound);
-    }
+    const auto is_like = [&](std::optional<std::uint32_t> other) {
+      return language_tag(sound.language) == language_tag(media::sound_of(film, other).language);
+    };
+    const auto usual = media::preferred_sound(film, [](const auto& /*track*/) { return true; });
+    const bool is_unusual = !is_like({}) && !is_like(usual);
+    choices.sound = is_chosen(last[0], sound_index, is_unusual) ? at : std::nullopt;
   }
   if (const auto index = call.in.number("SubtitleStreamIndex")) {
     const auto at = track_at(film, TrackKind::subtitle, index);
     const auto track = at ? subtitle_at(film.details, *at) : home::Subtitle{};
-    const bool is_full = at && !track.is_forced;
-    if (is_chosen(last[1], index, is_full && !track.is_default)) {
-      languages.subtitles = is_full ? languages.subtitles : "";
-      take(is_full ? track.language : "", languages.subtitles);
+    const bool is_unusual =
+        at && !track.is_forced && !track.is_default && at != media::usual_subtitle_track(film, "");
+    if (is_chosen(last[1], index, is_unusual)) {
+      choices.subtitle = at;
+      choices.wants_forced_only = !at;
     }
   }
-  return languages;
+  return choices;
 }
 
 void take_item_report(const CallPtr& call, const home::Item& item, Report report) {
   // A player that stops may have closed its tracks already.
-  const auto languages = item.kind == home::ItemKind::video && report != Report::stop
-                             ? languages_after(*call, item)
-                             : item.context.languages;
-  if (languages == item.context.languages) {
+  const auto choices = item.kind == home::ItemKind::video && report != Report::stop
+                           ? tracks_chosen_in(*call, item)
+                           : media::PlaybackChoices{};
+  if (!choices.sound && !choices.subtitle && !choices.wants_forced_only) {
     record_report(call, item, report);
   } else {
-    call->record(home::SetLanguages{languages},
+    call->record(home::SetLanguages{media::languages_choosing(item, choices)},
                  [call, item, report](const auto& /*page*/) { record_report(call, item, report); });
   }
 }

@@ -75,11 +75,11 @@ class FilmPlanner {
   }
 
   [[nodiscard]] std::optional<std::uint32_t> subtitle_for(const home::SoundTrack& sound) const {
-    const auto& language = film_.context.languages.subtitles;
-    return choices_.subtitle
-               ? choices_.subtitle
-               : preferred_subtitle_track(film_, choices_.wants_forced_only ? "" : language,
-                                          sound.language);
+    if (choices_.subtitle) {
+      return choices_.subtitle;
+    }
+    return choices_.wants_forced_only ? preferred_subtitle_track(film_, "", sound.language)
+                                      : usual_subtitle_track(film_, sound.language);
   }
 
   [[nodiscard]] bool is_picture(std::optional<std::uint32_t> subtitle) const {

@@ -1,7 +1,9 @@
 #include "nodes/home/media/track_choice.hpp"
 
+#include "actors/library/names/stable_hash.hpp"
 #include "messages/base/language.hpp"
 #include "messages/base/text.hpp"
+#include "nodes/home/media/playback_plan.hpp"
 
 #include <algorithm>
 #include <array>
@@ -42,6 +44,52 @@ std::optional<std::uint32_t> best_track(std::size_t count, const Rank& rank_of) 
   return best;
 }
 
+/// The key of subtitles that were turned off. No track has it.
+constexpr std::uint32_t subtitles_off_key = 1;
+
+/// Adds the key of a track, which is stored. It hashes what a menu says about the track, so unlike
+/// an index it also holds in the next episode, in another version, and after a file was added.
+void add_track_key(std::vector<std::uint32_t>& keys, const auto& track, const std::string& traits) {
+  const auto hash = home::stable_hash(language_tag(track.language) + traits + track.title);
+  auto key = static_cast<std::uint32_t>(hash >> 33U) + subtitles_off_key + 1;
+  while (std::ranges::count(keys, key) != 0) {  // Tracks that look alike differ by their order.
+    ++key;
+  }
+  keys.push_back(key);
+}
+
+std::vector<std::uint32_t> sound_keys(const home::Item& item) {
+  std::vector<std::uint32_t> keys;
+  for (const auto& track : item.details.sounds) {
+    add_track_key(keys, track, fmt::format(" {:d} ", track.is_commentary));
+  }
+  return keys;
+}
+
+std::vector<std::uint32_t> subtitle_keys(const home::Item& item) {
+  std::vector<std::uint32_t> keys;
+  for (const auto* tracks : {&item.details.subtitles, &item.details.picture_subtitles}) {
+    for (const auto& track : *tracks) {
+      add_track_key(keys, track,
+                    fmt::format(" {:d}{:d}{:d} ", track.is_forced, track.is_for_deaf,
+                                tracks == &item.details.subtitles));
+    }
+  }
+  return keys;
+}
+
+home::ChosenTracks tracks_chosen_for(const home::Item& item) {
+  const auto& chosen = item.context.languages.chosen;
+  return chosen.empty() ? home::ChosenTracks{} : chosen.front();
+}
+
+std::optional<std::uint32_t> track_with_key(const std::vector<std::uint32_t>& keys,
+                                            std::uint32_t key) {
+  const auto found = std::ranges::find(keys, key);
+  return found == keys.end() ? std::nullopt
+                             : std::optional(static_cast<std::uint32_t>(found - keys.begin()));
+}
+
 }  // namespace
 
 home::SoundTrack sound_of(const home::Item& item, std::optional<std::uint32_t> index) {
@@ -57,8 +105,16 @@ home::SoundTrack sound_of(const home::Item& item, std::optional<std::uint32_t> i
   return *std::ranges::max_element(details.sounds, {}, &home::SoundTrack::is_default);
 }
 
+std::optional<std::uint32_t> chosen_sound(const home::Item& item) {
+  const auto key = tracks_chosen_for(item).sound;
+  return key == 0 ? std::nullopt : track_with_key(sound_keys(item), key);
+}
+
 std::optional<std::uint32_t> preferred_sound(
     const home::Item& item, const std::function<bool(const home::SoundTrack&)>& plays) {
+  if (const auto chosen = chosen_sound(item)) {
+    return chosen;
+  }
   const auto& sounds = item.details.sounds;
   const auto usual = sound_of(item, {});
   return best_track(sounds.size(), [&](std::uint32_t index) {
@@ -107,6 +163,43 @@ std::optional<std::uint32_t> preferred_subtitle_track(const home::Item& item,
                                  track.is_external, track.is_default);
     return match != 0 || may_match ? std::optional(rank) : std::nullopt;
   });
+}
+
+std::optional<std::uint32_t> usual_subtitle_track(const home::Item& item,
+                                                  std::string_view sound_language) {
+  const auto key = tracks_chosen_for(item).subtitles;
+  if (const auto chosen = key == 0 ? std::nullopt : track_with_key(subtitle_keys(item), key)) {
+    return chosen;
+  }
+  return preferred_subtitle_track(
+      item, key == subtitles_off_key ? "" : item.context.languages.subtitles, sound_language);
+}
+
+home::Languages languages_choosing(const home::Item& item, const PlaybackChoices& choices) {
+  // A track without a language says nothing about other films, and nor does a commentary.
+  const auto take = [](const std::string& chosen, std::string& language) {
+    language = language_tag(chosen).empty() ? language : language_tag(chosen);
+  };
+  auto languages = item.context.languages;
+  home::ChosenTracks tracks{home::series_or_card_of(item)};
+  if (const auto at = choices.sound) {
+    const auto& sound = item.details.sounds.at(*at);
+    tracks.sound = sound_keys(item).at(*at);
+    take(sound.is_commentary ? "" : sound.language, languages.sound);
+  }
+  if (const auto at = choices.subtitle) {
+    const auto& texts = item.details.subtitles;
+    const auto& track =
+        *at < texts.size() ? texts[*at] : item.details.picture_subtitles.at(*at - texts.size());
+    tracks.subtitles = subtitle_keys(item).at(*at);
+    take(track.language, languages.subtitles);
+    languages.subtitles = track.is_forced ? "" : languages.subtitles;
+  } else if (choices.wants_forced_only) {
+    tracks.subtitles = subtitles_off_key;
+    languages.subtitles.clear();
+  }
+  languages.chosen = {tracks};
+  return languages;
 }
 
 std::string subtitle_name(const home::Subtitle& subtitle) {

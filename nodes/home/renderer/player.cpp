@@ -438,18 +438,6 @@ void Player::move_now(Millis position, const Done& done) {
   }
 }
 
-void Player::choose_tracks(const TrackWishes& wishes, const Done& done) {
-  submit_for_track(starts_.hold(done), [this, wishes](const Done& finish) {
-    if (const auto checked = check_wishes(queue_.current(), wishes); !checked) {
-      finish(checked);
-      return;
-    }
-    wishes_ = {wishes.sound.empty() ? wishes_.sound : wishes.sound,
-               wishes.subtitles.empty() ? wishes_.subtitles : wishes.subtitles};
-    jump(queue_.list().index, queue_.position(), finish);
-  });
-}
-
 void Player::set_sleep(const Sleep& sleep, const Done& done) {
   submit_for_queue(done, [this, sleep](const Done& finish) {
     sleep_ = sleep;

@@ -64,7 +64,8 @@ class Player final {
   /// The output has ended for good. Halts, and tells those who await a change that it has gone.
   void close();
   void seek(Millis position, const Done& done);
-  /// Changes the wishes that are not empty, and continues the current track with them.
+  /// Changes the wishes that are not empty, and continues the current track with them. The home
+  /// remembers them for whoever has chosen them.
   void choose_tracks(const TrackWishes& wishes, const Done& done);
   void set_sleep(const Sleep& sleep, const Done& done);
   /// The size stays with the output, and the delay ends with the queue.

@@ -1,4 +1,5 @@
 #include "nodes/home/media/chapter_rule.hpp"
+#include "nodes/home/media/film_versions.hpp"
 #include "nodes/home/media/progress_rule.hpp"
 #include "nodes/home/media/reply_deadline.hpp"
 #include "nodes/home/renderer/player.hpp"
@@ -308,6 +309,24 @@ void Player::enter(std::size_t index, const Described& item, std::optional<Milli
   } else {
     load(done);
   }
+}
+
+void Player::choose_tracks(const TrackWishes& wishes, const Done& done) {
+  submit_for_track(starts_.hold(done), [this, wishes](const Done& finish) {
+    if (const auto checked = check_wishes(queue_.current(), wishes); !checked) {
+      finish(checked);
+      return;
+    }
+    // The starter's choice goes through `source_`, so that a household's TV learns of it too.
+    const auto& sender = guard_.sender();
+    remember_wishes(sender.login.id == listener().login.id
+                        ? std::shared_ptr<media::MediaSource>(std::shared_ptr<void>(), &source_)
+                        : source_.view_of({home_, sender.login}),
+                    home_, media::version_named(queue_.current(), offer_.version).id, wishes);
+    wishes_ = {wishes.sound.empty() ? wishes_.sound : wishes.sound,
+               wishes.subtitles.empty() ? wishes_.subtitles : wishes.subtitles};
+    jump(queue_.list().index, queue_.position(), finish);
+  });
 }
 
 /// `item` is the current entry of `list`.

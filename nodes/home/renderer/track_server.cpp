@@ -24,7 +24,8 @@ void TrackServer::offer(const NodeId& home, const home::Item& item, const TrackW
   }
   auto choices = choices_for(item, wishes);
   // A renderer that gets the original starts with its default track, whatever the person speaks.
-  const auto spoken = choices_for(item, {item.context.languages.sound}).sound;
+  const auto chosen = media::chosen_sound(item);
+  const auto spoken = chosen ? chosen : choices_for(item, {item.context.languages.sound}).sound;
   if (!choices.sound && spoken && item.details.sounds[*spoken] != media::sound_of(item, {})) {
     choices.sound = spoken;
   }

@@ -2,6 +2,7 @@
 
 #include "messages/base/language.hpp"
 #include "messages/base/text.hpp"
+#include "messages/home/personal_commands.hpp"
 #include "nodes/home/media/track_choice.hpp"
 
 #include <algorithm>
@@ -37,7 +38,7 @@ TrackIndex numbered_track(const std::string& wish, std::size_t count) {
 }
 
 TrackIndex wished_sound(home::Item item, const std::string& wish) {
-  item.context.languages.sound = wish;
+  item.context.languages = {wish};
   const auto found = media::preferred_sound(item, [](const auto& /*sound*/) { return true; });
   const auto& sounds = item.details.sounds;
   return found && is_same_language(sounds[*found].language, wish)
@@ -90,6 +91,17 @@ Result<void> check_wishes(const home::Item& item, const TrackWishes& wishes) {
     return missing_track("subtitles", wishes.subtitles, subtitle_names(item));
   }
   return {};
+}
+
+void remember_wishes(const std::shared_ptr<media::MediaSource>& source, const NodeId& home,
+                     const ItemId& file, const TrackWishes& wishes) {
+  source->show(home, file, [source, home, wishes](const Result<home::Item>& item) {
+    const auto choices = item ? choices_for(item.value(), wishes) : media::PlaybackChoices{};
+    if (choices.sound || choices.subtitle || choices.wants_forced_only) {
+      source->record(home, {home::SetLanguages{media::languages_choosing(item.value(), choices)}},
+                     [source](const auto& /*saved*/) {});
+    }
+  });
 }
 
 void ask_if_within_album(media::MediaSource& source, const NodeId& home, const TrackList& list,

@@ -6,6 +6,7 @@
 #include "nodes/home/renderer/track_list.hpp"
 
 #include <functional>
+#include <memory>
 #include <string>
 #include <vector>
 
@@ -24,6 +25,10 @@ struct TrackWishes {
 
 /// Error: `value_invalid`, with the tracks that `item` has, if it cannot fulfil a wish.
 [[nodiscard]] Result<void> check_wishes(const home::Item& item, const TrackWishes& wishes);
+
+/// Has the home remember `wishes` for the video `file`, as a choice of the person behind `source`.
+void remember_wishes(const std::shared_ptr<media::MediaSource>& source, const NodeId& home,
+                     const ItemId& file, const TrackWishes& wishes);
 
 /// Tells whether `song`, the current entry of `list`, is alone in it or stands beside a song of its
 /// album, in a list that is not shuffled. It may reply inside the call.

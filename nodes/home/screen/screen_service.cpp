@@ -1,6 +1,7 @@
 #include "nodes/home/screen/screen_service.hpp"
 
 #include "actors/access/credentials.hpp"
+#include "actors/library/changes/sent_changes.hpp"
 #include "messages/base/names.hpp"
 #include "messages/home/library_question.hpp"
 #include "nodes/common/support/text/time_text.hpp"
@@ -45,7 +46,9 @@ class ScreenService::Running final : public renderer::ListenerSource,
     const auto* change = std::get_if<home::PersonalChange>(&question);
     if (change != nullptr && is_also_for_tv(*change)) {
       auto copy = *change;
-      copy.id = {};
+      const auto& sender = listener().login.person;
+      copy.id = home::sent_change_id(
+          copy.id, sender.empty() ? AccountId{} : home::account_of_person(sender));
       view_of({home, own_login_})->record(home, copy, [](const auto& /*saved*/) {});
     }
   }
@@ -60,8 +63,8 @@ class ScreenService::Running final : public renderer::ListenerSource,
 
  private:
   /// The household's TV continues what a phone has played on it, so its own person gets the places,
-  /// the queue and what was watched too, but no plays of songs. The home refuses a change that
-  /// names anything outside that person's folders.
+  /// the queue, the tracks and what was watched too, but no plays of songs. The home refuses a
+  /// change outside that person's folders, and drops one in a work that they have begun.
   [[nodiscard]] bool is_also_for_tv(const home::PersonalChange& change) const {
     return own_login_.kind == home::GrantKind::screen &&
            listener().login.kind != home::GrantKind::screen &&
