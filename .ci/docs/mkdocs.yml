@@ -101,7 +101,6 @@ nav:
       - docs/dev/formats/README.md
       - docs/dev/glossary.md
       - docs/dev/dependencies.md
-      - docs/dev/early_releases.md
       - Packaging: deploy/README.md
       - bench/results.md
   - Reference:
