@@ -210,7 +210,7 @@ class Founded:
     def assert_homes_follow(self, count):
         roots = self.operate("roots")
         assert (roots["changes"], roots["serversBehind"]) == (1, 0), roots
-        assert roots["homes"] == {"following": count, "behind": 0, "tooOld": 0}, roots
+        assert roots["homes"] == {"following": count, "behind": 0}, roots
 
     def rebuild(self, lost, *command):
         """Stops all directories, and makes the oldest one that is not `lost` the only voter."""

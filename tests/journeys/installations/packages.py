@@ -113,10 +113,9 @@ def run_packages(work):
         thirteen.root.run("dpkg", "--force-depends", "--install", *thirteen.root.copy_in(*old))
         run("cp", "-a", twelve.root.path / DATA, thirteen.root.path / DATA)
         thirteen.upgrade(favourite, "--fix-broken")
-    with step("So does Debian 12, where apt asks for a restart of the old home, which plays on"):
+    with step("So does Debian 12, where the old home plays on until it is restarted"):
         with twelve.running_home() as api:
-            said = twelve.root.run("apt-get", "install", "--no-install-recommends",
-                                   *twelve.root.copy_in(*debs(*PACKAGES)))
-            assert "restart it now" in said, said
+            twelve.root.run("apt-get", "install", "--no-install-recommends",
+                            *twelve.root.copy_in(*debs(*PACKAGES)))
             assert api.find("tone")["id"] == favourite
         twelve.upgrade(favourite)

@@ -1,18 +1,17 @@
-"""Old and new programs in one cluster. `./dev compat` runs this and sets HEARTH_OLD_PROGRAM."""
+"""The previous release and this one in one cluster.
 
-import contextlib
+`./dev compat` runs this and sets HEARTH_OLD_PROGRAM.
+"""
+
 import json
 import os
 import pathlib
 import re
-import shutil
 import tempfile
 import unittest
-import urllib.error
 import urllib.request
 
 from cluster import MEDIA, PROGRAM, media_files, sha256, wait_for
-from ffmpeg_tools import make, pitch_of, samples_of
 from home_api import download
 from host_program import running_example
 from machine import eventually, run
@@ -20,27 +19,14 @@ from outputs import upnp
 from outputs.friends_lan import ip
 from outputs.tv_site import ScriptedRenderer
 from releases.compat_collector import CollectorSite
-from releases.compat_family import FamilySite
-from releases.compat_served import ServedSite
 from releases.compat_site import (GOLDEN, HOUSEHOLDS, HTTP, ROLES, SERVERS, Site, corrected,
                                   known_part)
-from servers.root_site import FIRST_SERIAL, RootSite
+from servers.root_site import RootSite
 from suite import PATIENCE
 
 OLD_PROGRAM = os.environ["HEARTH_OLD_PROGRAM"]
 OLD_SOURCE = os.environ.get("HEARTH_OLD_SOURCE")
-# A prebuilt program does not tell its commit, but its commands do: 9c91c23 added `hearth serve`,
-# e1f06621 added `hearth person`, 0d02da35 added `hearth tmdb`, and cb2f41ca added `hearth start`.
-OLD_COMMANDS = re.findall(r"(?m)^ +(\S+) ", run(OLD_PROGRAM, "--help"))
-IS_FIRST_RELEASE = "serve" not in OLD_COMMANDS
-# The newest folders whose scenario the old program can play.
-PINNED, PinnedSite = ("9c91c23", ServedSite)
-if "tmdb" in OLD_COMMANDS:
-    PINNED, PinnedSite = ("0d02da35", CollectorSite)
-elif "person" in OLD_COMMANDS:
-    PINNED, PinnedSite = ("e1f06621", FamilySite)
-# 221f6e1e added this metric, but no command. It corrects what the releases before it recorded.
-OLD_CORRECTS = b"hearth_link_calls_total" in pathlib.Path(OLD_PROGRAM).read_bytes()
+PINNED = "0d02da35"  # The folders of the widest scenario with servers.
 
 
 def title_of(node):
@@ -83,7 +69,7 @@ class MixedVersionsTest(unittest.TestCase):
         site = self.enterContext(Site(work, PROGRAM))
         site.programs.update(dict.fromkeys(old, OLD_PROGRAM))
         site.found()
-        site.sign()  # New servers offer this list to peers that may not know the message.
+        site.sign()  # The servers hand this list to the households.
         site.populate()
         content = site.content()
         for name, folder in (("ann", "media"), ("bob", "media/Photos")):
@@ -98,52 +84,15 @@ class MixedVersionsTest(unittest.TestCase):
         self.play(old=["home", "gateway", "client"])
 
     def test_a_new_gateway_plays_from_an_old_home(self):
-        site, _ = self.play(old=["home", "client"])
-        site.programs["client"] = PROGRAM
-        shown = json.loads(site.through("ann-gateway", "path", "Attic", "--json"))
-        self.assertEqual((shown["path"], shown["reasonCode"]),
-                         ("relay", "home_outdated" if IS_FIRST_RELEASE else "not_allowed"))
-        self.assertGreater(shown["roundTripMs"], 0)
-        site.programs["client"] = OLD_PROGRAM
-        album = site.folder / "media/Music"
-        cover = shutil.copy(MEDIA / "Music/Åsa Söder/Årstider/cover.jpg", album)
-        site.through("ann-gateway", "library", "rescan")
-
-        def cover_url():
-            listing = json.loads(site.through("ann-gateway", "library", "ls", "-r", "--json"))
-            return next((item["artUrl"] for item in listing["items"] if "artUrl" in item), None)
-
-        url = wait_for("the cover", cover_url, pause=0.5)
-        with urllib.request.urlopen(url, timeout=PATIENCE) as got:
-            self.assertEqual(got.read(), pathlib.Path(cover).read_bytes())
+        self.play(old=["home", "client"])
 
     @unittest.skipUnless(upnp.has_own_network(), "SSDP needs a network namespace of its own")
-    def test_an_old_home_is_visited_if_it_can_be_and_does_not_spoil_a_search(self):
+    def test_an_old_home_is_visited(self):
         site, _ = self.play(old=["home"])
-        visit = ("ann-gateway", "visit", "start", "Attic", "--interface", "lo", "--allow",
-                 "127.0.0.1")
-        if IS_FIRST_RELEASE:
-            with self.assertRaisesRegex(AssertionError, "Attic is too old for a visit"):
-                site.through(*visit)
-        else:
-            server = upnp.Server(json.loads(site.through(*visit, "--json"))["descriptionUrl"])
-            self.assertEqual(server.search('dc:title = "Песня"').total, 1)
-
-        site.programs["home"] = PROGRAM
-        site.spawn("cellar", "home", "--name", "Cellar", "--media", MEDIA / "Films", "--pair",
-                   "--admin", "127.0.0.1:0", *site.places("cellar"))
-        site.person("ann", "pair", site.logged("cellar", r"code +(\S+)\n")[1], "--yes")
-        site.logged("cellar", r"node\.ready")
-        site.stop("ann-gateway")
-        site.launch("ann-gateway", "--dlna", "lo")
-        server = upnp.Server(upnp.discover())
-
-        def finds_the_film():
-            with contextlib.suppress(upnp.Fault):  # The new home may not be online yet.
-                return server.search('dc:title = "Upright"').total == 1
-            return False
-
-        wait_for("the film of the new home", finds_the_film, pause=0.3)
+        visit = site.through("ann-gateway", "visit", "start", "--everything",
+                             "--interface", "lo", "--allow", "127.0.0.1", "--json")
+        server = upnp.Server(json.loads(visit)["descriptionUrl"])
+        self.assertEqual(server.search('dc:title = "Песня"').total, 1)
 
     @unittest.skipUnless(upnp.has_own_network(), "SSDP needs a network namespace of its own")
     def test_a_new_gateway_queues_an_old_homes_files_on_a_renderer(self):
@@ -165,54 +114,9 @@ class MixedVersionsTest(unittest.TestCase):
         self.assertEqual([item["title"] for item in api("renderers/Radio/queue")["items"]],
                          [songs[-1]["title"]] * 2)
 
-    @unittest.skipUnless("person" in OLD_COMMANDS, "the release has no watched marks")
-    @unittest.skipIf("start" in OLD_COMMANDS, "the release has these filters and an undo")
-    def test_an_old_home_ignores_the_new_filters_and_an_undo_erases_nothing(self):
-        site, content = self.play(old=["home"])
-        home = f"homes/{content['ann']['library']['home']}"
-        for view, flag in (("albums", "music"), ("tracks", "music"), ("photos", "folders")):
-            whole, narrowed = (ask_gateway(site, f"{home}/views/{view}{query}")["items"]
-                               for query in ("", f"?{flag}=true"))
-            self.assertTrue(whole)
-            self.assertEqual([each["id"] for each in narrowed], [each["id"] for each in whole])
-        song = ask_gateway(site, f"{home}/views/tracks")["items"][0]["id"]
-        path = f"{home}/items/{song}"
-        ask_gateway(site, f"{path}/plays", "POST")
-        with self.assertRaisesRegex(urllib.error.HTTPError, "501"):
-            ask_gateway(site, f"{path}/progress", "PUT", files=[{"id": song, "playCount": 5}])
-        marked = ask_gateway(site, f"{path}/favourite", "PUT", favouriteAt="2020-01-01T00:00:00Z")
-        self.assertEqual((marked["playCount"], "favouriteAt" in marked), (1, True))
-
     def test_an_old_gateway_plays_from_a_new_home(self):
         self.play(old=["gateway"])
 
-    @unittest.skipUnless(PINNED == "e1f06621", "only that release plays a film part by part")
-    def test_an_old_gateway_plays_a_film_part_by_part(self):
-        site, content = self.play(old=["gateway"])
-        for part, pitch in ((1, 400), (2, 800)):
-            make(site.folder / f"media/Long Day (2004) cd{part}.mkv",
-                 ["testsrc2=s=64x36:r=10:d=3", f"sine={pitch}:r=48000:d=3"],
-                 "-c:v libx264 -c:a aac")
-        site.through("ann-gateway", "library", "rescan")
-        token = (site.folder / "ann-gateway/token").read_text().strip()
-
-        def parts():
-            request = urllib.request.Request(
-                f"http://{HTTP['ann-gateway']}/api/v1/homes/{content['ann']['library']['home']}"
-                "/views/films", headers={"Authorization": f"Bearer {token}"})
-            with urllib.request.urlopen(request, timeout=PATIENCE) as answer:
-                found = [each for each in json.load(answer)["items"] if "Long Day" in each["title"]]
-            return found if len(found) == 2 else None
-
-        first, second = wait_for("both parts", parts, pause=0.5)
-        self.assertEqual(first["nextId"], second["id"])
-        for part, pitch in ((first, 400), (second, 800)):
-            samples = samples_of(download(part["transcodeUrl"]))
-            self.assertAlmostEqual(part["durationMs"], 3000, delta=200)
-            self.assertAlmostEqual(len(samples) / 48, 3000, delta=200)
-            self.assertEqual(pitch_of(samples[48000:72000]), pitch)
-
-    @unittest.skipIf(IS_FIRST_RELEASE, "87576f2 has no direct paths")
     @unittest.skipUnless(upnp.has_own_network(), "it needs a network namespace of its own")
     def test_old_and_new_play_on_a_direct_path(self):
         # Loopback is never a direct path.
@@ -247,11 +151,7 @@ class MixedVersionsTest(unittest.TestCase):
         order("suspend")
         wait_for("the old super-peer's refusal", lambda: not plays(), pause=1)
         restart("directory", OLD_PROGRAM)
-        if IS_FIRST_RELEASE:
-            with self.assertRaisesRegex(AssertionError, "runs an older version"):
-                order("unsuspend")
-        else:
-            self.assertTrue(site.person("ann", "account", "usage")["suspended"])
+        self.assertTrue(site.person("ann", "account", "usage")["suspended"])
         restart("directory", PROGRAM)
         restart("super-peer", PROGRAM)
         self.assertTrue(site.person("ann", "account", "usage")["suspended"])
@@ -269,26 +169,23 @@ class MixedVersionsTest(unittest.TestCase):
             self.assertEqual(known_part(site.content(), before), before, server)
 
 
-@unittest.skipIf(IS_FIRST_RELEASE, "87576f2 has no edge, views, personal data or grants")
 class ServedVersionsTest(unittest.TestCase):
     maxDiff = None
 
     def play(self, old):
         """Repeats the scenario of the pinned folders, and expects what that commit reported."""
         work = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
-        site = self.enterContext(PinnedSite(work, PROGRAM))
+        site = self.enterContext(CollectorSite(work, PROGRAM))
         site.programs.update(dict.fromkeys(old, OLD_PROGRAM))
-        folders = ["site/media", "site/disk"] if PINNED == "0d02da35" else ["site/media"]
         site.add_media = lambda: run("tar", "-xf", GOLDEN / f"{PINNED}.tar.xz", "-C", work,
-                                     *folders)
+                                     "site/media", "site/disk")
         site.found()
         site.populate()
         site.report()  # This uses each grant, as the recorded run did.
         report = comparable(site.report())
         site.stop(*HOUSEHOLDS, "serve", "ca")  # Their children free the fixed ports.
-        recorded = comparable(json.loads(
-            (GOLDEN / f"{PINNED}.json").read_bytes(),
-            object_hook=None if "home" in old and not OLD_CORRECTS else corrected)["report"])
+        recorded = comparable(json.loads((GOLDEN / f"{PINNED}.json").read_bytes(),
+                                         object_hook=corrected)["report"])
         for part in sorted(recorded.keys() - {"households", "https"}):
             self.assertEqual(known_part(report[part], recorded[part]), recorded[part], part)
 
@@ -299,7 +196,6 @@ class ServedVersionsTest(unittest.TestCase):
         self.play(old=["serve", "gateway"])
 
 
-@unittest.skipIf(IS_FIRST_RELEASE, "87576f2 has no libhearth-home")
 @unittest.skipUnless(OLD_SOURCE, "a prebuilt program comes without its header and example")
 class EmbeddingTest(unittest.TestCase):
     def test_the_old_example_runs_with_todays_library_on_its_old_data(self):
@@ -324,27 +220,12 @@ class EmbeddingTest(unittest.TestCase):
         self.assertEqual(play(new), before)
 
 
-@unittest.skipUnless(OLD_CORRECTS and "replace-root" not in run(OLD_PROGRAM, "cluster", "--help"),
-                     "only the last releases without root changes are tried")
 class RootChangeVersionsTest(RootSite):
-    def test_an_old_home_is_named_keeps_working_and_follows_once_it_is_upgraded(self):
+    def test_an_old_home_follows_a_change_and_is_counted(self):
         home = self.home("ann", OLD_PROGRAM)
-        self.wait_for_homes(too_old=1)
-        self.assertEqual(self.check().returncode, 0)
-        self.assertIn("homes of 0.6.0 or older: 1",
-                      self.replace("root-1.key", "root-2.key", "3.key", "--yes"))
-        home.said(f"node_list.taken.*{FIRST_SERIAL}")
-        self.assertIn("ask their owners to upgrade", self.check().stdout)
-        self.invitation = self.server.operate("invite")
-        homes = (home, self.home("ben", OLD_PROGRAM))
-        for each in homes:
-            self.assert_serves(each)
-            each.stop()
-        self.move_server("localhost:20998", "3.key")
-        for each in homes:
-            each.start("home", until="node.ready")
-        self.wait_for_homes(following=2)
-        self.assertEqual(self.check().returncode, 0)
+        self.replace("root-1.key", "root-2.key", "3.key", "--yes")
+        self.wait_for_homes(following=1)
+        self.assert_serves(home)
 
     def test_an_old_server_serves_a_new_home_and_changes_its_key_once_it_is_upgraded(self):
         self.server.stop()

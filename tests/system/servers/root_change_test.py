@@ -21,7 +21,7 @@ class RootChangeTest(RootSite):
         self.assertEqual((self.server.data / "node_list").read_bytes(), listed)
         self.assertFalse((self.work / "3.key").exists())
 
-        self.assertIn("0.6.0 or older", self.replace("root-1.key", "root-2.key", "3.key", "--yes"))
+        self.replace("root-1.key", "root-2.key", "3.key", "--yes")
         self.replace("root-1.key", "root-2.key", "4.key", "--yes", code=AUTH)
         self.replace("root-2.key", "3.key", "4.key", "--yes")
         awake.said(f"node_list.taken.*{2 * FIRST_SERIAL}")

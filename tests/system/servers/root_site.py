@@ -44,8 +44,8 @@ class RootSite(unittest.TestCase):
     def roots(self):
         return json.loads(self.server.operate("cluster", "roots", "--json"))
 
-    def wait_for_homes(self, following=0, behind=0, too_old=0):
-        wanted = {"following": following, "behind": behind, "tooOld": too_old}
+    def wait_for_homes(self, following=0, behind=0):
+        wanted = {"following": following, "behind": behind}
         wait_for(f"the homes {wanted}", lambda: self.roots()["homes"] == wanted, pause=0.5)
 
     def check(self):

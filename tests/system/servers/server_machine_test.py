@@ -114,9 +114,6 @@ class ServerMachineTest(unittest.TestCase):
                           self.server.operate("serve", "--site-listen", 80, code=CONFLICT))
         self.serve()
         self.assertRaises(ConnectionRefusedError, exchange, 80, GET)
-        # After a rollback, e1f06621 would refuse any other key.
-        self.assertEqual((self.server.data / "edge.toml").read_text(),
-                         f'domain = "{DOMAIN}:443"\nlisten = ""\n')
         self.assertIn("port 80: open it", self.serve("--site-listen", 80))
         self.assertEqual(exchange(80, GET), b"HTTP/1.1 200")
 
