@@ -70,7 +70,7 @@ hearth_layer(messages FOLDER messages
   HEADERS
     base/check.hpp base/error.hpp base/fixed_bytes.hpp base/ids.hpp base/limits.hpp
     base/little_endian.hpp base/nearest_key.hpp base/probe.hpp base/result.hpp
-    base/shared_vector.hpp base/split.hpp base/text.hpp
+    base/shared_vector.hpp base/text.hpp
     base/health_check.hpp base/invariant.hpp base/time_text.hpp base/types.hpp
     client/client_messages.hpp directory/chain_event.hpp directory/claim_messages.hpp
     directory/directory_messages.hpp directory/group_map.hpp directory/pairing_code.hpp

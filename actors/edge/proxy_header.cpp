@@ -1,5 +1,7 @@
 #include "actors/edge/proxy_header.hpp"
 
+#include "messages/base/fixed_bytes.hpp"
+
 #include <algorithm>
 #include <charconv>
 #include <cstdint>
@@ -63,11 +65,9 @@ ParsedHeader parse_proxy_v1(std::string_view text) {
 
 std::optional<AddressRange> binary_address(BytesView address) {
   const bool is_ipv4 = address.size() == 4;
-  constexpr std::string_view digits = "0123456789abcdef";
   std::string text = is_ipv4 ? "::ffff" : "";
-  for (std::size_t i = 0; i < address.size(); ++i) {
-    text += i % 2 == 0 && !text.empty() ? ":" : "";
-    text += {digits[address[i] >> 4U], digits[address[i] & 15U]};
+  for (std::size_t i = 0; i < address.size(); i += 2) {
+    text.append(text.empty() ? "" : ":").append(to_hex(address.subspan(i, 2)));
   }
   return AddressRange::parse(text);
 }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <fmt/chrono.h>
 #include <fmt/format.h>
 #include <string_view>
 
@@ -20,18 +21,19 @@ std::string quoted_identifier(std::string_view text) {
   return '"' + kept + '"';
 }
 
+std::tm utc_of(WallTime time) {
+  return fmt::gmtime(std::chrono::floor<std::chrono::seconds>(time).time_since_epoch().count());
+}
+
 std::string timestamp_of(WallTime time) {
-  const std::chrono::hh_mm_ss clock(time - std::chrono::floor<std::chrono::days>(time));
-  return fmt::format("{}T{:02}:{:02}:{:02}.{:03}Z", day_of(time), clock.hours().count(),
-                     clock.minutes().count(), clock.seconds().count(), clock.subseconds().count());
+  const auto fraction = time - std::chrono::floor<std::chrono::seconds>(time);
+  return fmt::format("{:%FT%T}.{:03}Z", utc_of(time), fraction.count());
 }
 
 }  // namespace
 
 std::string day_of(WallTime time) {
-  const std::chrono::year_month_day day(std::chrono::floor<std::chrono::days>(time));
-  return fmt::format("{:04}-{:02}-{:02}", static_cast<int>(day.year()),
-                     static_cast<unsigned>(day.month()), static_cast<unsigned>(day.day()));
+  return fmt::format("{:%F}", utc_of(time));
 }
 
 std::string line_of(const TelemetryEvent& event, const Source& source, const Stamp& stamp) {

@@ -3,7 +3,7 @@
 #include "actors/library/entries/artwork.hpp"
 #include "actors/library/entries/motion_photos.hpp"
 #include "actors/library/names/text_folding.hpp"
-#include "messages/base/split.hpp"
+#include "messages/base/text.hpp"
 #include "messages/home/library_question.hpp"
 
 #include <algorithm>

@@ -1,5 +1,7 @@
 #include "messages/base/address_range.hpp"
 
+#include "messages/base/text.hpp"
+
 #include <algorithm>
 #include <arpa/inet.h>
 #include <charconv>
@@ -21,8 +23,7 @@ bool is_in(const AddressRange& address, std::initializer_list<std::string_view> 
 }  // namespace
 
 std::optional<AddressRange> AddressRange::parse(std::string_view text) {
-  text.remove_prefix(std::min(text.find_first_not_of(" \t"), text.size()));
-  text = text.substr(0, text.find_last_not_of(" \t") + 1);
+  text = trim(text, " \t");
   const auto slash = text.find('/');
   std::string host(text.substr(0, slash));
   if (host.starts_with('[') && host.ends_with(']')) {

@@ -1,6 +1,7 @@
 #include "messages/base/outside_text.hpp"
 
 #include "messages/base/fixed_bytes.hpp"
+#include "messages/base/text.hpp"
 
 #include <algorithm>
 #include <array>
@@ -63,7 +64,7 @@ std::string decode_text(std::string_view content) {
 }
 
 std::string normalize_typed(std::string_view text) {
-  auto plain =
+  const auto plain =
       rewrite_characters(text, [](std::int32_t code, std::string_view bytes) -> std::string_view {
         constexpr std::int32_t minus_sign = 0x2212;
         const auto category = utf8proc_category(code);
@@ -75,9 +76,7 @@ std::string normalize_typed(std::string_view text) {
         }
         return category == UTF8PROC_CATEGORY_CF ? "" : bytes;
       });
-  plain.erase(plain.find_last_not_of(' ') + 1);
-  plain.erase(0, plain.find_first_not_of(' '));
-  return plain;
+  return std::string(trim(plain, " "));
 }
 
 std::string mask_controls(std::string_view text, std::string_view kept) {

@@ -5,6 +5,9 @@
 
 #include <algorithm>
 #include <array>
+#include <boost/algorithm/string/classification.hpp>
+#include <boost/algorithm/string/split.hpp>
+#include <boost/algorithm/string/trim.hpp>
 #include <cstdlib>
 #include <memory>
 #include <utf8proc.h>
@@ -99,6 +102,23 @@ std::string ascii_lower(std::string_view text) {
   std::string lower(text);
   std::ranges::transform(lower, lower.begin(), [](char c) { return ascii_lower(c); });
   return lower;
+}
+
+std::string_view trim(std::string_view text, std::string_view blanks) {
+  return boost::trim_copy_if(text, boost::is_any_of(blanks));
+}
+
+std::vector<std::string_view> split(std::string_view text, char separator) {
+  std::vector<std::string_view> parts;
+  boost::split(parts, text, [separator](char c) { return c == separator; });
+  return parts;
+}
+
+std::vector<std::string> split_at_any(std::string_view text, std::string_view separators) {
+  std::vector<std::string> parts;
+  boost::split(parts, text, boost::is_any_of(separators), boost::token_compress_on);
+  std::erase(parts, "");
+  return parts;
 }
 
 std::string percent_encoded(std::string_view text, std::string_view kept, HexCase hex_case) {

@@ -1,10 +1,12 @@
 #pragma once
-// Unicode as names and searches need it (Unicode 15, by utf8proc), ASCII case, and escaping.
+// Unicode as names and searches need it (Unicode 15, by utf8proc), ASCII case, splitting and
+// escaping.
 
 #include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace hearth {
 
@@ -24,6 +26,16 @@ namespace hearth {
 
 /// `text` with its ASCII letters in lower case. Offsets into it apply to `text` too.
 [[nodiscard]] std::string ascii_lower(std::string_view text);
+
+/// `text` without `blanks` at both ends.
+[[nodiscard]] std::string_view trim(std::string_view text, std::string_view blanks = " \t\r\n");
+
+/// Splits `text` at each `separator`. Empty parts stay, so there is at least one.
+[[nodiscard]] std::vector<std::string_view> split(std::string_view text, char separator);
+
+/// Splits `text` at any of `separators`, and leaves out empty parts.
+[[nodiscard]] std::vector<std::string> split_at_any(std::string_view text,
+                                                    std::string_view separators);
 
 enum class HexCase : std::uint8_t { upper, lower };
 

@@ -1,6 +1,5 @@
 #include "nodes/launch/server_edge.hpp"
 
-#include "messages/base/split.hpp"
 #include "messages/base/text.hpp"
 #include "nodes/cluster/admin/edge_domain.hpp"
 #include "nodes/cluster/roles/edge_role.hpp"

@@ -1,6 +1,7 @@
 #include "sim/program/check_command.hpp"
 
 #include "messages/base/outside_text.hpp"
+#include "messages/base/text.hpp"
 #include "sim/drill/control.hpp"
 #include "sim/drill/warnings.hpp"
 #include "sim/drill/words.hpp"
@@ -10,7 +11,6 @@
 
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
-#include <sstream>
 #include <utility>
 
 namespace hearth::sim {
@@ -23,25 +23,16 @@ struct CheckedDrill {
   std::vector<std::string> warnings;
 };
 
-std::vector<std::string> lines_of(const std::string& text) {
-  std::vector<std::string> lines;
-  std::istringstream stream(text);
-  for (std::string line; std::getline(stream, line);) {
-    lines.push_back(line);
-  }
-  return lines;
-}
-
 CheckedDrill check_one(const std::string& source, const CheckSettings& settings) {
   CheckedDrill checked{source, {}, {}, {}};
   const auto read = read_runnable_drill(source);
   if (!read) {
-    checked.problems = lines_of(read.error().detail);
+    checked.problems = split_at_any(read.error().detail, "\n");
     return checked;
   }
   const auto& plan = read.value();
   if (const auto fits = settings.also ? settings.also(plan) : Result<void>{}; !fits) {
-    checked.problems = lines_of(fmt::format("{}: {}", source, fits.error().detail));
+    checked.problems = split_at_any(fmt::format("{}: {}", source, fits.error().detail), "\n");
   }
   for (const auto& warning : drill::warnings_of(plan)) {
     checked.warnings.push_back(fmt::format("{}: {}", source, warning));

@@ -1,7 +1,7 @@
 #include "actors/library/names/edit_suffixes.hpp"
 
 #include "actors/library/names/text_folding.hpp"
-#include "messages/base/split.hpp"
+#include "messages/base/text.hpp"
 
 #include <algorithm>
 #include <string>

@@ -1,6 +1,6 @@
 #include "nodes/cli/doctor/local_name.hpp"
 
-#include "messages/base/split.hpp"
+#include "messages/base/text.hpp"
 #include "nodes/common/support/files/unique_fd.hpp"
 #include "nodes/home/dlna/lan_interface.hpp"
 #include "nodes/home/lan/lan_choice.hpp"

@@ -1,7 +1,6 @@
 #include "nodes/common/acme/lego_failure.hpp"
 
 #include "messages/base/outside_text.hpp"
-#include "messages/base/split.hpp"
 #include "messages/base/text.hpp"
 #include "nodes/common/http/text.hpp"
 #include "nodes/common/support/text/time_text.hpp"

@@ -39,10 +39,7 @@ std::string_view value_of(std::string_view line, std::string_view name) {
       ascii_lower(line.substr(0, name.size())) != name) {
     return {};
   }
-  line.remove_prefix(name.size() + 1);
-  const auto first = std::min(line.find_first_not_of(' '), line.size());
-  const auto last = line.find_last_not_of(" \r\n");
-  return last == std::string_view::npos ? std::string_view{} : line.substr(first, last + 1 - first);
+  return trim(line.substr(name.size() + 1));
 }
 
 std::size_t take_header(const char* data, std::size_t size, std::size_t count, void* to) {

@@ -1,7 +1,7 @@
 #include "nodes/common/health/restart_health.hpp"
 
 #include "actors/health/trends.hpp"
-#include "messages/base/split.hpp"
+#include "messages/base/text.hpp"
 #include "nodes/common/support/files/files.hpp"
 #include "nodes/common/support/files/text_file.hpp"
 #include "nodes/common/support/text/time_text.hpp"

@@ -3,6 +3,7 @@
 #include "messages/base/text.hpp"
 #include "nodes/common/http/text.hpp"
 
+#include <charconv>
 #include <fmt/format.h>
 #include <limits>
 #include <optional>
@@ -26,15 +27,8 @@ struct Number {
 
 Number number_of(std::string_view digits) {
   digits.remove_prefix(std::min(digits.find_first_not_of('0'), digits.size()));
-  Number number{digits, 0};
-  for (const char c : digits) {
-    const auto digit = static_cast<std::uint64_t>(c - '0');
-    if (number.value > (number_max - digit) / 10) {
-      number.value = number_max;
-      break;
-    }
-    number.value = number.value * 10 + digit;
-  }
+  Number number{digits, digits.empty() ? 0 : number_max};
+  std::from_chars(digits.data(), digits.data() + digits.size(), number.value);
   return number;
 }
 

@@ -4,7 +4,7 @@
 #include "nodes/common/http/text.hpp"
 
 #include <algorithm>
-#include <array>
+#include <fmt/chrono.h>
 #include <fmt/format.h>
 #include <iterator>
 
@@ -59,15 +59,7 @@ std::string head_text(const Response& response, const Framing& framing) {
 }
 
 std::string http_date(std::time_t at) {
-  constexpr std::array days{"Sun", "Mon", "Tue", "Wed", "Thu", "Fri", "Sat"};
-  constexpr std::array months{"Jan", "Feb", "Mar", "Apr", "May", "Jun",
-                              "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"};
-  std::tm utc{};
-  gmtime_r(&at, &utc);
-  return fmt::format("{}, {:02} {} {} {:02}:{:02}:{:02} GMT",
-                     days.at(static_cast<std::size_t>(utc.tm_wday)), utc.tm_mday,
-                     months.at(static_cast<std::size_t>(utc.tm_mon)), utc.tm_year + 1900,
-                     utc.tm_hour, utc.tm_min, utc.tm_sec);
+  return fmt::format("{:%a, %d %b %Y %T} GMT", fmt::gmtime(at));
 }
 
 }  // namespace hearth::http

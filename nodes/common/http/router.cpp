@@ -11,23 +11,13 @@ namespace hearth::http {
 
 namespace {
 
-std::vector<std::string> split(std::string_view path) {
-  std::vector<std::string> segments;
-  for (std::size_t begin = 0; begin <= path.size();) {
-    const auto end = std::min(path.find('/', begin), path.size());
-    segments.emplace_back(path.substr(begin, end - begin));
-    begin = end + 1;
-  }
-  return segments;
-}
-
 bool is_value(std::string_view segment) {
   return segment.size() > 2 && segment.front() == '{' && segment.back() == '}';
 }
 
 /// The values of `pattern` in `path`, or nothing where they differ.
 std::optional<PathValues> match(const std::vector<std::string>& pattern,
-                                const std::vector<std::string>& path) {
+                                const std::vector<std::string_view>& path) {
   if (pattern.size() != path.size()) {
     return std::nullopt;
   }
@@ -77,13 +67,14 @@ void Router::add(Route route, RouteHandler handler) {
   if (!handler) {
     return;
   }
-  auto segments = split(route.path);
+  const auto parts = split(route.path, '/');
+  std::vector<std::string> segments(parts.begin(), parts.end());
   entries_.push_back({std::move(route), std::move(segments), std::move(handler)});
 }
 
 void Router::handle(const ExchangePtr& exchange) const {
   const auto& request = exchange->request();
-  const auto path = split(request.path);
+  const auto path = split(request.path, '/');
   std::string allow;
   for (const auto& entry : entries_) {
     const auto values = match(entry.segments, path);

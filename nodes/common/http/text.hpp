@@ -33,22 +33,14 @@ namespace hearth::http {
 
 /// Without spaces and tabs at both ends.
 [[nodiscard]] inline std::string_view trimmed(std::string_view text) {
-  const auto first = text.find_first_not_of(" \t");
-  return first == std::string_view::npos
-             ? std::string_view{}
-             : text.substr(first, text.find_last_not_of(" \t") - first + 1);
+  return trim(text, " \t");
 }
 
 /// The elements between commas, trimmed, empty ones left out (RFC 9110 5.6.1.2).
 [[nodiscard]] inline std::vector<std::string_view> list_elements(std::string_view text) {
-  std::vector<std::string_view> elements;
-  for (std::size_t begin = 0; begin <= text.size();) {
-    const auto end = std::min(text.find(',', begin), text.size());
-    if (const auto element = trimmed(text.substr(begin, end - begin)); !element.empty()) {
-      elements.push_back(element);
-    }
-    begin = end + 1;
-  }
+  auto elements = split(text, ',');
+  std::ranges::transform(elements, elements.begin(), trimmed);
+  std::erase(elements, "");
   return elements;
 }
 

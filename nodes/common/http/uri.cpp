@@ -8,13 +8,7 @@ namespace hearth::http {
 
 std::optional<Query> Query::parse(std::string_view text) {
   Query query;
-  for (std::size_t begin = 0; begin < text.size();) {
-    const auto end = std::min(text.find('&', begin), text.size());
-    std::string entry{text.substr(begin, end - begin)};
-    begin = end + 1;
-    if (entry.empty()) {
-      continue;
-    }
+  for (auto& entry : split_at_any(text, "&")) {
     std::replace(entry.begin(), entry.end(), '+', ' ');
     const auto equals = std::min(entry.find('='), entry.size());
     const auto name = percent_decoded(std::string_view{entry}.substr(0, equals));

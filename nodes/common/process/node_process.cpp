@@ -2,7 +2,7 @@
 
 #include "actors/link/link_messages.hpp"
 #include "actors/runtime/compared_clock.hpp"
-#include "messages/base/split.hpp"
+#include "messages/base/text.hpp"
 #include "messages/seal/random.hpp"
 #include "nodes/common/health/connection_tracking.hpp"
 #include "nodes/common/health/disk_health.hpp"

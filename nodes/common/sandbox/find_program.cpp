@@ -1,10 +1,10 @@
 #include "nodes/common/sandbox/find_program.hpp"
 
+#include "messages/base/text.hpp"
 #include "nodes/common/support/program/companion_program.hpp"
 
 #include <cstdlib>
 #include <filesystem>
-#include <sstream>
 #include <unistd.h>
 
 namespace hearth::sandbox {
@@ -14,8 +14,7 @@ std::string find_program(const std::string& name) {
     return ::access(name.c_str(), X_OK) == 0 ? name : std::string();
   }
   const char* path = std::getenv("PATH");
-  std::istringstream folders(path != nullptr ? path : "/usr/local/bin:/usr/bin");
-  for (std::string program; std::getline(folders, program, ':');) {
+  for (auto& program : split_at_any(path != nullptr ? path : "/usr/local/bin:/usr/bin", ":")) {
     const bool is_absolute = program.starts_with('/');
     program.append("/").append(name);
     if (is_absolute && ::access(program.c_str(), X_OK) == 0) {

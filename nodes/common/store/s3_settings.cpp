@@ -26,10 +26,7 @@ Error bad_setting(std::string detail) {
 }
 
 std::string stripped(std::string_view text) {
-  const auto first = text.find_first_not_of(blanks);
-  return first == std::string_view::npos
-             ? std::string()
-             : std::string(text.substr(first, text.find_last_not_of(blanks) + 1 - first));
+  return std::string(trim(text, blanks));
 }
 
 bool consists_of(std::string_view text, std::string_view beside_alphanumerics) {
@@ -87,9 +84,8 @@ Result<S3Place> parse_s3_location(std::string_view location) {
         "write an S3 location as s3://BUCKET or s3://BUCKET/PREFIX; the endpoint comes from "
         "AWS_ENDPOINT_URL, and the credentials from AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY");
   }
-  std::istringstream segments{std::string(rest.substr(slash))};
-  for (std::string segment; std::getline(segments, segment, '/');) {
-    place.prefix += segment.empty() ? "" : segment + "/";
+  for (const auto& segment : split_at_any(rest.substr(slash), "/")) {
+    place.prefix += segment + "/";
   }
   // With the longest key this stays within the 1,024 bytes that S3 allows.
   if (!check_key(place.prefix + "x")) {

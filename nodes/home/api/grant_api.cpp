@@ -1,6 +1,6 @@
 #include "nodes/home/api/grant_api.hpp"
 
-#include "messages/base/split.hpp"
+#include "messages/base/text.hpp"
 #include "messages/seal/digest.hpp"
 #include "nodes/common/http/conditions.hpp"
 #include "nodes/common/support/text/gzip.hpp"

@@ -17,6 +17,7 @@
 #include <algorithm>
 #include <array>
 #include <ctime>
+#include <fmt/chrono.h>
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 #include <string_view>
@@ -342,12 +343,8 @@ Json scan_json(const home::ScanShown& shown) {
 
 std::string time_text(std::int64_t unix_ms) {
   const auto ms = ((unix_ms % 1000) + 1000) % 1000;
-  const std::time_t seconds = (unix_ms - ms) / 1000;
-  std::tm utc{};
-  gmtime_r(&seconds, &utc);
   const auto fraction = ms == 0 ? std::string{} : fmt::format(".{:03}", ms);
-  return fmt::format("{:04}-{:02}-{:02}T{:02}:{:02}:{:02}{}Z", utc.tm_year + 1900, utc.tm_mon + 1,
-                     utc.tm_mday, utc.tm_hour, utc.tm_min, utc.tm_sec, fraction);
+  return fmt::format("{:%FT%T}{}Z", fmt::gmtime((unix_ms - ms) / 1000), fraction);
 }
 
 }  // namespace hearth::gateway

@@ -1,6 +1,6 @@
 #include "nodes/home/api/media_routes.hpp"
 
-#include "messages/base/split.hpp"
+#include "messages/base/text.hpp"
 #include "nodes/common/http/conditions.hpp"
 #include "nodes/common/http/problem.hpp"
 #include "nodes/home/api/api.hpp"

@@ -11,6 +11,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <ctime>
+#include <fmt/chrono.h>
 #include <fmt/compile.h>
 #include <fmt/format.h>
 #include <optional>
@@ -323,10 +324,7 @@ std::string date_of(const home::Item& item) {
   constexpr std::int64_t year_1800_s = -5'364'662'400;
   constexpr std::int64_t year_3000_s = 32'503'680'000;
   const auto text_of = [](std::time_t local) {
-    std::tm at{};
-    ::gmtime_r(&local, &at);
-    return fmt::format("{:04}-{:02}-{:02}T{:02}:{:02}:{:02}", at.tm_year + 1900, at.tm_mon + 1,
-                       at.tm_mday, at.tm_hour, at.tm_min, at.tm_sec);
+    return fmt::format("{:%FT%T}", fmt::gmtime(local));
   };
   if (item.taken_at_s && *item.taken_at_s > year_1800_s && *item.taken_at_s < year_3000_s) {
     return text_of(*item.taken_at_s + std::int64_t{60} * item.details.utc_offset_min);

@@ -1,5 +1,6 @@
 #include "nodes/home/dlna/event_delivery.hpp"
 
+#include "messages/base/text.hpp"
 #include "nodes/common/http/text.hpp"
 #include "nodes/home/dlna/wire_text.hpp"
 

@@ -1,5 +1,6 @@
 #include "nodes/home/dlna/object_tree.hpp"
 
+#include "messages/base/text.hpp"
 #include "nodes/home/dlna/wire_text.hpp"
 
 #include <algorithm>

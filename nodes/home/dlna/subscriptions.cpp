@@ -1,5 +1,6 @@
 #include "nodes/home/dlna/subscriptions.hpp"
 
+#include "messages/base/text.hpp"
 #include "nodes/common/http/problem.hpp"
 #include "nodes/home/dlna/wire_text.hpp"
 

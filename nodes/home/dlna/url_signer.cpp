@@ -1,5 +1,6 @@
 #include "nodes/home/dlna/url_signer.hpp"
 
+#include "messages/base/text.hpp"
 #include "messages/seal/digest.hpp"
 #include "messages/seal/random.hpp"
 #include "nodes/home/dlna/wire_text.hpp"

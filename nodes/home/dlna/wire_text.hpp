@@ -37,9 +37,6 @@ template <class... Texts>
   return whole;
 }
 
-/// Keeps empty parts.
-[[nodiscard]] std::vector<std::string_view> split(std::string_view text, char separator);
-
 /// Accepts only decimal digits.
 [[nodiscard]] std::optional<std::uint64_t> parse_number(std::string_view text);
 

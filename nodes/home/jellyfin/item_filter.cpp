@@ -3,7 +3,6 @@
 #include "actors/library/entries/tag_values.hpp"
 #include "actors/library/names/named_ids.hpp"
 #include "actors/library/names/text_folding.hpp"
-#include "messages/base/split.hpp"
 #include "messages/base/text.hpp"
 #include "nodes/home/jellyfin/item_query.hpp"
 #include "nodes/home/jellyfin/source_dto.hpp"

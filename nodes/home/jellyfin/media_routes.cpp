@@ -2,7 +2,7 @@
 
 #include "nodes/home/api/media_routes.hpp"
 
-#include "messages/base/split.hpp"
+#include "messages/base/text.hpp"
 #include "messages/seal/random.hpp"
 #include "nodes/home/api/amended_exchange.hpp"
 #include "nodes/home/jellyfin/item_dto.hpp"

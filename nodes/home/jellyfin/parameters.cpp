@@ -1,6 +1,5 @@
 #include "nodes/home/jellyfin/parameters.hpp"
 
-#include "messages/base/split.hpp"
 #include "messages/base/text.hpp"
 #include "nodes/common/http/text.hpp"
 #include "storage/input/bounded_json.hpp"

@@ -1,6 +1,5 @@
 #include "nodes/home/jellyfin/service.hpp"
 
-#include "messages/base/split.hpp"
 #include "messages/base/text.hpp"
 #include "nodes/common/http/problem.hpp"
 #include "nodes/common/http/public_site.hpp"

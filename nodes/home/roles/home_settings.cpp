@@ -3,7 +3,6 @@
 #include "messages/base/limits.hpp"
 #include "messages/base/names.hpp"
 #include "messages/base/result.hpp"
-#include "messages/base/split.hpp"
 #include "messages/base/text.hpp"
 #include "nodes/common/account/own_device.hpp"
 #include "nodes/common/http/host_check.hpp"

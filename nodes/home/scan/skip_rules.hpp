@@ -1,6 +1,6 @@
 #pragma once
 
-#include "messages/base/split.hpp"
+#include "messages/base/text.hpp"
 
 #include <array>
 #include <cstdint>

@@ -1,7 +1,6 @@
 #include "nodes/home/screen/screen_front.hpp"
 
 #include "messages/base/address_range.hpp"
-#include "messages/base/split.hpp"
 #include "messages/base/text.hpp"
 #include "messages/directory/pairing_code.hpp"
 #include "nodes/common/account/qr_text.hpp"

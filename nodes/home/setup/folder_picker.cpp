@@ -24,12 +24,6 @@ namespace {
 
 namespace fs = std::filesystem;
 
-std::string_view trimmed(std::string_view text) {
-  constexpr std::string_view spaces = " \t\r\n";
-  text.remove_prefix(std::min(text.find_first_not_of(spaces), text.size()));
-  return text.substr(0, text.find_last_not_of(spaces) + 1);
-}
-
 std::string_view unquoted(std::string_view text) {
   using Quotes = std::pair<std::string_view, std::string_view>;
   for (const auto& [open, close] :
@@ -79,7 +73,7 @@ bool is_network_share(std::string_view text) {
 /// What `typed` may mean. The first is the usual reading, and the one that errors name.
 std::array<fs::path, 3> readings(const std::string& typed, const fs::path& home) {
   constexpr std::string_view scheme = "file://";
-  std::string bare(unquoted(trimmed(typed)));
+  std::string bare(unquoted(trim(typed)));
   if (bare.starts_with(scheme)) {
     bare = percent_decoded(bare.substr(scheme.size())).value_or(bare);
   }
@@ -114,7 +108,7 @@ std::optional<std::string> value_in(std::string_view user_dirs, const std::strin
   std::optional<std::string> value;
   std::istringstream lines{std::string(user_dirs)};
   for (std::string line; std::getline(lines, line);) {
-    if (const auto text = trimmed(line); text.starts_with(key + "=")) {
+    if (const auto text = trim(line); text.starts_with(key + "=")) {
       value = unescaped(unquoted(text.substr(key.size() + 1)));
     }
   }
@@ -177,7 +171,7 @@ Error outside_roots() {
 /// tell whether it exists.
 Result<fs::path> best_reading(const std::string& typed, const fs::path& home,
                               const Folders* roots) {
-  if (unquoted(trimmed(typed)).empty() || typed.size() >= PATH_MAX) {
+  if (unquoted(trim(typed)).empty() || typed.size() >= PATH_MAX) {
     return Error{ErrorCode::value_invalid,
                  fmt::format("give a folder's path of 1 to {} bytes, like ~/Music", PATH_MAX - 1)};
   }
@@ -192,7 +186,7 @@ Result<fs::path> best_reading(const std::string& typed, const fs::path& home,
       return path;
     }
   }
-  const auto bare = unquoted(trimmed(typed));
+  const auto bare = unquoted(trim(typed));
   if (is_windows_path(bare)) {
     return Error{ErrorCode::value_invalid,
                  "this is a Windows path, and the home does not see that folder: type its Linux "

@@ -1,10 +1,10 @@
 #include "nodes/home/transcode/ffmpeg_input.hpp"
 
+#include "messages/base/text.hpp"
 #include "nodes/home/media/track_choice.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>
-#include <sstream>
 #include <string_view>
 
 namespace hearth::transcode {
@@ -104,13 +104,7 @@ std::string sound_specifier(const home::Item& item, std::optional<std::uint32_t>
 }
 
 std::vector<std::string> split_options(const std::string& options) {
-  std::vector<std::string> words;
-  std::istringstream text(options);
-  for (std::string word; std::getline(text, word, ' ');) {
-    words.push_back(word);
-  }
-  std::erase(words, "");
-  return words;
+  return split_at_any(options, " ");
 }
 
 }  // namespace hearth::transcode

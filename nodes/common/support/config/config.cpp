@@ -9,7 +9,6 @@
 #include <algorithm>
 #include <fmt/format.h>
 #include <optional>
-#include <sstream>
 #include <toml++/toml.h>
 #include <unistd.h>
 
@@ -119,15 +118,6 @@ Result<void> apply_file(Values& values, const Schema& schema, const fs::path& fi
   return apply_table(values, schema, table.value(), file.string());
 }
 
-std::vector<std::string> split_commas(const std::string& text) {
-  std::vector<std::string> parts;
-  std::istringstream stream(text);
-  for (std::string part; std::getline(stream, part, ',');) {
-    parts.push_back(part);
-  }
-  return parts;
-}
-
 /// HEARTH_SUPER_PEER__DATA_LISTEN names super-peer.data_listen.
 Result<void> apply_variable(Values& values, const Schema& schema, const ConfigSources& sources,
                             const std::string& entry) {
@@ -150,7 +140,7 @@ Result<void> apply_variable(Values& values, const Schema& schema, const ConfigSo
   }
   const auto text = entry.substr(equals + 1);
   return set(values, *setting,
-             setting->is_list ? split_commas(text) : std::vector<std::string>{text}, variable);
+             setting->is_list ? split_at_any(text, ",") : std::vector<std::string>{text}, variable);
 }
 
 }  // namespace

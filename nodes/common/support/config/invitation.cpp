@@ -9,7 +9,6 @@
 
 #include <cctype>
 #include <fmt/format.h>
-#include <sstream>
 
 namespace hearth {
 namespace {
@@ -36,15 +35,6 @@ std::string without_wrapping(std::string_view text) {
   }
   kept.erase(kept.find_last_not_of(".,/") + 1);
   return kept;
-}
-
-std::vector<std::string> split_at(char separator, const std::string& text) {
-  std::vector<std::string> parts;
-  std::istringstream stream(text);
-  for (std::string part; std::getline(stream, part, separator);) {
-    parts.push_back(part);
-  }
-  return parts;
 }
 
 Result<Invitation> invitation_in(const std::filesystem::path& file) {
@@ -80,14 +70,14 @@ Result<Invitation> parse_invitation(std::string_view text) {
   if (start == std::string::npos) {
     return bad_invitation("neither starts with hearth:// nor names a file that does");
   }
-  const auto parts = split_at('/', line.substr(start + invitation_scheme.size()));
+  const auto parts = split(std::string_view(line).substr(start + invitation_scheme.size()), '/');
   const auto roots = parts.size() == 3 ? RootFingerprint::parse(parts[1]) : std::nullopt;
   const auto secret = roots ? seal::SignUpSecret::parse(parts[2]) : std::nullopt;
   if (!secret) {
     return bad_invitation("is cut off or mistyped");
   }
   Invitation invitation{{}, *roots, *secret};
-  for (const auto& each : split_at(',', parts[0])) {
+  for (const auto& each : split_at_any(parts[0], ",")) {
     auto address = parse_endpoint(each);
     if (!address) {
       return bad_invitation("has an address that is not HOST:PORT");

@@ -1,5 +1,6 @@
 #include "nodes/common/support/files/text_file.hpp"
 
+#include "messages/base/text.hpp"
 #include "storage/input/bounded_file.hpp"
 #include "storage/input/nesting.hpp"
 
@@ -12,13 +13,8 @@ Result<std::string> read_text_file(const std::filesystem::path& path, std::size_
 }
 
 Result<std::string> read_trimmed_file(const std::filesystem::path& path, std::size_t bytes_max) {
-  constexpr const char* white_space = " \t\r\n";
-  auto text = read_text_file(path, bytes_max);
-  if (text) {
-    text.value().erase(text.value().find_last_not_of(white_space) + 1);
-    text.value().erase(0, text.value().find_first_not_of(white_space));
-  }
-  return text;
+  const auto text = read_text_file(path, bytes_max);
+  return text ? std::string(trim(text.value())) : text;
 }
 
 Result<std::string> read_json_text(const std::filesystem::path& path, std::size_t bytes_max) {

@@ -1,6 +1,5 @@
 #include "nodes/common/support/network/tunnel_routes.hpp"
 
-#include "messages/base/split.hpp"
 #include "messages/base/text.hpp"
 #include "messages/edge/tunnel.hpp"
 #include "nodes/common/support/files/files.hpp"

@@ -1,5 +1,6 @@
 // Text and values as people type and save them.
 
+#include "messages/base/fixed_bytes.hpp"
 #include "messages/base/outside_text.hpp"
 #include "messages/base/text.hpp"
 #include "messages/base/user_folders.hpp"
@@ -30,6 +31,28 @@ TEST(DecodeText, ReadsWhatWindowsEditorsSave) {
   EXPECT_EQ(decode_text("\xFF\xFEp\0\xE4\0\x3D\xD8\x11\xDD"s), "p\u00E4\U0001F511");
   EXPECT_EQ(decode_text("\xFE\xFF\0p\xD8\x3D"s), "p\uFFFD");
   EXPECT_EQ(decode_text(" p\xE4 "), " p\xE4 ");
+}
+
+TEST(Split, KeepsEmptyPartsOnlyAtOneSeparator) {
+  using Views = std::vector<std::string_view>;
+  EXPECT_EQ(split("", '/'), Views{""});
+  EXPECT_EQ(split("/a//b/", '/'), (Views{"", "a", "", "b", ""}));
+  EXPECT_TRUE(split_at_any("", ",;").empty());
+  EXPECT_EQ(split_at_any(",a;,b,", ",;"), (std::vector<std::string>{"a", "b"}));
+}
+
+TEST(Trim, RemovesBlanksAtBothEnds) {
+  EXPECT_EQ(trim("\t a b\r\n"), "a b");
+  EXPECT_EQ(trim(" \n"), "");
+  EXPECT_EQ(trim(" a\n", " "), "a\n");
+}
+
+TEST(FromHex, TakesOnlyWholePairsOfDigits) {
+  EXPECT_EQ(from_hex(""), Bytes());
+  EXPECT_EQ(from_hex("00aBfF"), (Bytes{0x00, 0xAB, 0xFF}));
+  for (const auto& bad : {"a"s, "abc"s, "ab "s, " ab"s, "ab:cd"s, "0g"s, "ab\0\0"s}) {
+    EXPECT_EQ(from_hex(bad), std::nullopt) << bad;
+  }
 }
 
 TEST(TypedSecrets, MayHaveAnyDashOrSpace) {
