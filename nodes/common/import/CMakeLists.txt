@@ -1,9 +1,10 @@
 # import: turns what other programs keep into Hearth's file of personal data.
+hearth_find_modules(LIBXML2 libxml-2.0)
 hearth_layer(node_import FOLDER nodes/common/import
   SOURCES database_export.cpp itunes_library.cpp playlist_parts.cpp subsonic_export.cpp
   HEADERS database_export.hpp itunes_library.hpp playlist_parts.hpp subsonic_export.hpp
   PUBLIC hearth::node_support nlohmann_json::nlohmann_json
-  PRIVATE fmt::fmt hearth::input hearth::node_sandbox)
+  PRIVATE fmt::fmt hearth::input hearth::node_sandbox PkgConfig::LIBXML2)
 
 # What parses the database of another server. Only hearth-prober links it.
 hearth_find_modules(SQLITE sqlite3)

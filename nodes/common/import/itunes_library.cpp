@@ -9,7 +9,9 @@
 #include <algorithm>
 #include <charconv>
 #include <fmt/format.h>
+#include <libxml/parser.h>
 #include <map>
+#include <memory>
 #include <nlohmann/json.hpp>
 #include <set>
 #include <unordered_map>
@@ -25,60 +27,21 @@ using ItunesJson = nlohmann::ordered_json;
 constexpr std::size_t itunes_result_bytes_max = std::size_t{256} << 20U;
 constexpr std::size_t track_overhead_bytes = 64;  ///< What a table takes for each track.
 
-std::uint64_t plist_number(std::string_view text, int base = 10) {
+std::uint64_t plist_number(std::string_view text) {
   std::uint64_t number = 0;
-  std::from_chars(text.data(), text.data() + text.size(), number, base);
+  std::from_chars(text.data(), text.data() + text.size(), number);
   return number;
 }
 
-/// Returns nothing for a name that XML does not define.
-std::string xml_reference(std::string_view name) {
-  for (const auto& [known, text] :
-       {std::pair("amp", "&"), {"lt", "<"}, {"gt", ">"}, {"quot", "\""}, {"apos", "'"}}) {
-    if (name == known) {
-      return text;
-    }
-  }
-  const auto code = name.starts_with("#x")  ? plist_number(name.substr(2), 16)
-                    : name.starts_with('#') ? plist_number(name.substr(1))
-                                            : 0;
-  if (code == 0 || code > 0x10FFFF) {
-    return {};
-  }
-  // UTF-16 with a byte order mark is the shortest way to the converter that is there.
-  std::string units = "\xFE\xFF";
-  const auto add = [&units](std::uint64_t unit) {
-    units.append({static_cast<char>(unit >> 8U), static_cast<char>(unit & 0xFFU)});
-  };
-  if (code > 0xFFFF) {
-    add(0xD800 + ((code - 0x10000) >> 10U));
-  }
-  add(code > 0xFFFF ? 0xDC00 + (code & 0x3FFU) : code);
-  return decode_text(units);
-}
-
-std::string xml_unescaped(std::string_view text) {
-  constexpr std::size_t reference_bytes_max = 10;
-  std::string plain;
-  for (auto at = text.find('&'); at != std::string_view::npos; at = text.find('&')) {
-    plain += text.substr(0, at);
-    text.remove_prefix(at + 1);
-    const auto end = text.substr(0, reference_bytes_max).find(';');
-    const auto meant = end == std::string_view::npos ? "" : xml_reference(text.substr(0, end));
-    plain += meant.empty() ? "&" : meant;
-    text.remove_prefix(meant.empty() ? 0 : end + 1);
-  }
-  return plain.append(text);
-}
-
-/// The plain values of one <dict>, still escaped. <true/> is the text "true".
+/// The plain values of one <dict>. <true/> is the text "true".
 struct PlistRecord {
   [[nodiscard]] std::string_view raw(std::string_view key) const {
-    const auto found = std::ranges::find(values, key, [](const auto& each) { return each.first; });
+    const auto found =
+        std::ranges::find_if(values, [key](const auto& each) { return each.first == key; });
     return found == values.end() ? std::string_view() : found->second;
   }
   [[nodiscard]] std::string text(std::string_view key) const {
-    return xml_unescaped(raw(key).substr(0, limits::path_bytes_max));
+    return std::string(raw(key).substr(0, limits::path_bytes_max));
   }
   [[nodiscard]] std::uint64_t number(std::string_view key) const {
     return std::min<std::uint64_t>(plist_number(raw(key)), std::uint64_t{1} << 52U);
@@ -89,7 +52,7 @@ struct PlistRecord {
     return flag(key + " Computed") ? 0 : std::min<std::uint64_t>((number(key) + 10) / 20, 5);
   }
 
-  std::vector<std::pair<std::string_view, std::string_view>> values;
+  std::vector<std::pair<std::string, std::string>> values;
   std::vector<std::uint64_t> entries;  ///< Of a playlist: the ids of its tracks.
 };
 
@@ -217,47 +180,70 @@ class ItunesConverter {
   std::size_t track_bytes_ = 0;
 };
 
-/// PlistWalk follows the tags of a library. Its records are at depth 3: in the root, and there in
-/// "Tracks" or "Playlists". A playlist's entries are two levels further down.
+/// PlistWalk follows the elements of a library. Its records are at depth 3: in the root, and there
+/// in "Tracks" or "Playlists". A playlist's entries are two levels further down.
 struct PlistWalk {
-  void take(std::string_view tag, std::string_view text) {
+  void open(std::string_view element) {
+    depth += element == "dict" || element == "array" ? 1 : 0;
+    text.clear();
+  }
+
+  void close(std::string_view element) {
     constexpr std::size_t record_values_max = 256;
-    if (tag == "dict" || tag == "array") {
-      ++depth;
-    } else if (tag == "/dict" || tag == "/array") {
-      close();
-    } else if (tag == "key") {
-      key = text;
-      section = depth == 1 ? text : section;
-      has_tracks = has_tracks || section == "Tracks";
-    } else if (tag.starts_with('/')) {
-      is_whole = tag == "/plist" && depth == 0;
+    if (element == "dict" || element == "array") {
+      if (depth-- == 3) {
+        add(std::exchange(record, {}));
+      }
+    } else if (element == "key") {
+      key = std::exchange(text, {});
+      if (depth == 1) {
+        section = key;
+        has_tracks = has_tracks || section == "Tracks";
+      }
+    } else if (element == "plist") {
+      is_whole = depth == 0;
     } else if (depth == 5 && key == "Track ID") {
       record.entries.push_back(plist_number(text));
     } else if (depth == 3 && record.values.size() < record_values_max) {
-      const bool is_flag = tag.starts_with("true") || tag.starts_with("false");
-      record.values.emplace_back(key, is_flag              ? tag.substr(0, tag.find_first_of(" /"))
-                                      : tag.ends_with('/') ? std::string_view()
-                                                           : text);
+      const bool is_flag = element == "true" || element == "false";
+      record.values.emplace_back(std::exchange(key, {}),
+                                 is_flag ? std::string(element) : std::exchange(text, {}));
     }
   }
 
-  void close() {
-    if (depth == 3 && section == "Tracks") {
-      converter.add_track(record);
-    } else if (depth == 3 && section == "Playlists") {
-      converter.add_playlist(record);
+  void add(PlistRecord finished) {
+    if (section == "Tracks" && converter.check_size()) {
+      converter.add_track(finished);
+    } else if (section == "Playlists" && converter.check_size()) {
+      converter.add_playlist(std::move(finished));
     }
-    if (depth-- == 3) {
-      record.values.clear();
-      record.entries.clear();
-    }
+  }
+
+  /// `xml` begins at the root element, so that no document type can define an entity.
+  void read(std::string_view xml) {
+    const std::unique_ptr<xmlParserCtxt, decltype(&xmlFreeParserCtxt)> parser(xmlNewParserCtxt(),
+                                                                              &xmlFreeParserCtxt);
+    parser->userData = this;
+    auto& events = *parser->sax = {};
+    events.initialized = XML_SAX2_MAGIC;
+    events.startElementNs = [](void* walk, const xmlChar* name, auto...) {
+      static_cast<PlistWalk*>(walk)->open(reinterpret_cast<const char*>(name));
+    };
+    events.endElementNs = [](void* walk, const xmlChar* name, auto...) {
+      static_cast<PlistWalk*>(walk)->close(reinterpret_cast<const char*>(name));
+    };
+    events.characters = [](void* walk, const xmlChar* part, int size) {
+      static_cast<PlistWalk*>(walk)->text.append(part, part + size);
+    };
+    xmlCtxtReadMemory(parser.get(), xml.data(), static_cast<int>(xml.size()), nullptr, nullptr,
+                      XML_PARSE_RECOVER | XML_PARSE_NONET | XML_PARSE_NOERROR);
   }
 
   ItunesConverter converter;
   PlistRecord record;
-  std::string_view section;
-  std::string_view key;
+  std::string section;
+  std::string key;
+  std::string text;
   std::int64_t depth = 0;
   bool has_tracks = false;
   bool is_whole = false;
@@ -272,24 +258,14 @@ bool is_itunes_library(std::string_view content) {
 }
 
 Result<std::string> convert_itunes_library(std::string_view content) {
-  const bool is_utf16 = content.starts_with("\xFF\xFE") || content.starts_with("\xFE\xFF");
-  const auto decoded = is_utf16 ? decode_text(content) : std::string();
-  const std::string_view text = is_utf16 ? decoded : content;
+  auto text = decode_text(content);
+  // iTunes copies control characters from tags, although XML forbids them.
+  std::ranges::replace_if(
+      text, [](unsigned char c) { return c < ' ' && c != '\t' && c != '\n' && c != '\r'; }, ' ');
   PlistWalk walk;
-  for (auto at = text.find('<'); at != std::string_view::npos;) {
-    const bool is_comment = text.substr(at).starts_with("<!--");
-    const auto end = text.find(is_comment ? "-->" : ">", at);
-    if (end == std::string_view::npos) {
-      break;
-    }
-    const auto next = text.find('<', end);
-    if (!is_comment) {
-      walk.take(text.substr(at + 1, end - at - 1), text.substr(end + 1, next - end - 1));
-    }
-    if (const auto checked = walk.converter.check_size(); !checked) {
-      return checked.error();
-    }
-    at = next;
+  walk.read(std::string_view(text).substr(std::min(text.find("<plist"), text.size())));
+  if (const auto checked = walk.converter.check_size(); !checked) {
+    return checked.error();
   }
   if (!walk.has_tracks) {
     return Error{ErrorCode::value_invalid,

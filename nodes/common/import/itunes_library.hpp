@@ -12,8 +12,8 @@ namespace hearth::moving {
 /// Whether the file begins as XML does.
 [[nodiscard]] bool is_itunes_library(std::string_view content);
 
-/// Returns the plays, ratings, favourites and playlists as a file of personal data. It takes time
-/// in proportion to the text, expands no entity and fetches no DTD.
+/// Returns the plays, ratings, favourites and playlists as a file of personal data. It expands no
+/// entity and fetches no DTD.
 /// Error: `value_invalid`. The detail lacks a subject, as in "is cut off".
 [[nodiscard]] Result<std::string> convert_itunes_library(std::string_view content);
 

@@ -233,6 +233,17 @@ class ImportTest(FamilySite):
         (self.pc.folder / "file").write_text(library_xml([], [{"Playlist Items": []}] * 1001)[:-9])
         self.assertIn("1000 playlists", self.pc.run("personal", "import", "file", code=USAGE))
 
+    def test_an_itunes_library_may_have_characters_that_xml_forbids(self):
+        self.start()
+        text = library_xml([{"Name": "Anchor", "Comments": "\x00\x03\x1b", "Play Count": 7},
+                            {"Name": "R&B", "Comments": "\ufffe", "Play Count": 1},
+                            {"Name": "Été & Co", "Play Count": 2}]).replace("R&#38;B", "R&amp;B")
+        for encoding in "utf-8", "utf-8-sig", "utf-16":
+            (self.pc.folder / "file").write_text("\n" + text, encoding)
+            self.pc.run("personal", "import", "file")
+            self.assertEqual(self.marks("playCount"),
+                             {"Shore/Anchor": 7, "None/R&B": 1, "None/Été & Co": 2})
+
     def test_only_the_owner_imports_for_a_person_who_gets_only_what_they_see(self):
         self.start()
         self.pc.run("person", "add", "Ben", "--folder", "Ann")
