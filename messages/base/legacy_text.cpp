@@ -1,9 +1,9 @@
 // ICU decodes the bytes in each candidate code page, and a small model of each language estimates
 // in bits how surprising the result is. The least surprising reading wins.
 //
-// The charset detectors of libraries need more text than a title has. On accented Western phrases
-// of up to 30 bytes from gettext catalogues, ICU 72's ucsdet damaged 9% and uchardet 0.0.7 damaged
-// 24%. Of such phrases in other code pages they read 45% and 77% correctly, against 86% here.
+// Libraries damage Western tags, which are the most common and are labelled correctly. Of 1,086
+// sets of 14 Western phrases from gettext catalogues, pooled like an album's tags, uchardet 0.0.7
+// damaged 72, and these models none. In other code pages it read 99% correctly, against 96% here.
 
 #include "messages/base/legacy_text.hpp"
 
@@ -288,20 +288,6 @@ std::string non_ascii_words(std::string_view bytes) {
   return sample;
 }
 
-/// Recognises UTF-16 without a byte order mark by the zero halves of its ASCII characters.
-const char* unmarked_utf16(std::string_view content) {
-  content = content.substr(0, 512);
-  std::array<std::size_t, 2> zeros{};
-  for (std::size_t i = 0; i < content.size(); ++i) {
-    zeros[i % 2] += content[i] == '\0' ? 1U : 0U;
-  }
-  const auto margin = content.size() / 8;
-  if (zeros[1] > zeros[0] + margin) {
-    return "UTF-16LE";
-  }
-  return zeros[0] > zeros[1] + margin ? "UTF-16BE" : nullptr;
-}
-
 }  // namespace
 
 const char* guess_encoding(std::string_view bytes) {
@@ -342,13 +328,9 @@ std::string convert_to_utf8(std::string_view bytes, const char* encoding) {
   return text;
 }
 
-std::string decode_any_text(std::string_view content) {
-  auto text = decode_text(content);
-  const auto* wide = unmarked_utf16(text);
-  if (wide == nullptr && is_utf8(text)) {
-    return text;
-  }
-  return convert_to_utf8(text, wide != nullptr ? wide : guess_encoding(text));
+std::string decode_name_list(std::string_view content) {
+  const auto text = decode_unicode(content);
+  return is_utf8(text) ? text : convert_to_utf8(text, guess_encoding(text));
 }
 
 std::string display_name(std::string_view name) {

@@ -1,5 +1,5 @@
 #pragma once
-// Text whose encoding is not stated: old tags, file names, playlists and subtitles.
+// Names whose encoding is not stated: old tags, file names, and files that list them.
 
 #include <string>
 #include <string_view>
@@ -11,11 +11,11 @@ namespace hearth {
 /// the length, so pass all texts from one source together, separated by line breaks.
 [[nodiscard]] const char* guess_encoding(std::string_view bytes);
 
-/// Converts from an encoding that `guess_encoding` returned. Invalid bytes are replaced.
+/// Converts from an encoding that ICU knows. Invalid bytes are replaced.
 [[nodiscard]] std::string convert_to_utf8(std::string_view bytes, const char* encoding);
 
-/// Converts a text file in UTF-8, UTF-16 or a legacy code page, with or without a byte order mark.
-[[nodiscard]] std::string decode_any_text(std::string_view content);
+/// Converts a file of names, such as a cue sheet or a playlist, from Unicode or a legacy code page.
+[[nodiscard]] std::string decode_name_list(std::string_view content);
 
 /// Turns a file name of any bytes into UTF-8 in NFC, with spaces in place of control characters.
 [[nodiscard]] std::string display_name(std::string_view name);

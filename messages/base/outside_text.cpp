@@ -5,6 +5,8 @@
 
 #include <algorithm>
 #include <array>
+#include <boost/endian/conversion.hpp>
+#include <boost/nowide/utf/convert.hpp>
 #include <cstdint>
 #include <utf8proc.h>
 
@@ -31,26 +33,14 @@ bool steers_terminal(std::int32_t code) {
          (code >= 0x2066 && code <= 0x2069);
 }
 
-std::string utf8_from_utf16(std::string_view units, bool big_endian) {
-  const auto unit_at = [units, big_endian](std::size_t at) -> std::int32_t {
-    const auto first = static_cast<unsigned char>(units[at]);
-    const auto second = static_cast<unsigned char>(units[at + 1]);
-    return big_endian ? first * 256 + second : second * 256 + first;
-  };
-  std::string out;
-  for (std::size_t at = 0; at + 1 < units.size(); at += 2) {
-    auto code = unit_at(at);
-    const auto next = at + 3 < units.size() ? unit_at(at + 2) : 0;
-    if (code >= 0xD800 && code < 0xDC00 && next >= 0xDC00 && next < 0xE000) {
-      code = 0x10000 + (code - 0xD800) * 0x400 + (next - 0xDC00);
-      at += 2;
-    }
-    std::array<utf8proc_uint8_t, 4> bytes{};
-    const auto size =
-        utf8proc_encode_char(utf8proc_codepoint_valid(code) ? code : 0xFFFD, bytes.data());
-    out.append(bytes.begin(), bytes.begin() + size);
+/// Boost needs no shared library for this, whereas ICU would be loaded by each hearth-sandbox.
+std::string utf8_from_utf16(std::string_view bytes, bool big_endian) {
+  const auto load = big_endian ? boost::endian::load_big_u16 : boost::endian::load_little_u16;
+  std::u16string units;
+  for (std::size_t at = 0; at + 1 < bytes.size(); at += 2) {
+    units += load(reinterpret_cast<const unsigned char*>(&bytes[at]));
   }
-  return out;
+  return boost::nowide::utf::convert_string<char>(units.data(), units.data() + units.size());
 }
 
 }  // namespace
@@ -61,6 +51,18 @@ std::string decode_text(std::string_view content) {
     return utf8_from_utf16(content.substr(2), big_endian);
   }
   return std::string(content.substr(content.starts_with("\xEF\xBB\xBF") ? 3 : 0));
+}
+
+std::string decode_unicode(std::string_view content) {
+  const auto text = decode_text(content);
+  // ASCII characters have a zero half in UTF-16.
+  const auto sampled = std::min<std::size_t>(text.size(), 512);
+  std::array<std::size_t, 2> zeros{};
+  for (std::size_t i = 0; i < sampled; ++i) {
+    zeros[i % 2] += text[i] == '\0' ? 1U : 0U;
+  }
+  const auto [fewer, more] = std::ranges::minmax(zeros);
+  return more > fewer + sampled / 8 ? utf8_from_utf16(text, zeros[0] == more) : text;
 }
 
 std::string normalize_typed(std::string_view text) {

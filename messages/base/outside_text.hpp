@@ -10,6 +10,9 @@ namespace hearth {
 /// into UTF-8. Any other content is returned unchanged.
 [[nodiscard]] std::string decode_text(std::string_view content);
 
+/// Like `decode_text`, but also converts UTF-16 that has no byte order mark.
+[[nodiscard]] std::string decode_unicode(std::string_view content);
+
 /// Undoes what word processors and chat do to a code or a number: every dash becomes '-', every
 /// space or line break becomes ' ', and invisible characters and the spaces at both ends go.
 [[nodiscard]] std::string normalize_typed(std::string_view text);

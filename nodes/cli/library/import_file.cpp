@@ -201,7 +201,7 @@ Result<std::string> read_import_file(const std::string& file) {
     return converted ? std::move(converted)
                      : Error{converted.error().code, file + ' ' + converted.error().detail};
   }
-  auto text = content.size() <= import_code_page_bytes_max ? decode_any_text(content)
+  auto text = content.size() <= import_code_page_bytes_max ? decode_name_list(content)
                                                            : decode_text(content);
   if (const auto checked = input::check_json(text); !checked) {
     return Error{

@@ -7,6 +7,7 @@ hearth_find_modules(AVFORMAT
 hearth_find_modules(VIPS vips gmodule-no-export-2.0)
 hearth_find_modules(LIBXML2 libxml-2.0)
 hearth_find_modules(LIBRAW libraw)
+hearth_find_modules(UCHARDET uchardet)
 
 hearth_layer(node_scan FOLDER nodes/home/scan
   SOURCES
@@ -42,7 +43,7 @@ hearth_layer(node_prober FOLDER nodes/home/scan
     decode/film_survey.cpp decode/timestamp_jumps.cpp
     decode/sound_hash.cpp decode/subtitle_converter.cpp decode/embedded_cue.cpp
     decode/description_text.cpp decode/motion_photo.cpp decode/picture_hash.cpp
-    decode/film_rates.cpp decode/subtitle_layout.cpp
+    decode/film_rates.cpp decode/subtitle_layout.cpp decode/prose_text.cpp
     decode/short_id3.cpp decode/tag_forms.cpp native_tags.cpp
     picture_prober.cpp probe_child.cpp prober.cpp stream_prober.cpp tag_prober.cpp
   HEADERS
@@ -55,12 +56,12 @@ hearth_layer(node_prober FOLDER nodes/home/scan
     decode/av_input.hpp decode/av_picture.hpp decode/camera_raw.hpp
     decode/film_tracks.hpp decode/key_frame_index.hpp decode/tone_map.hpp
     decode/sound_hash.hpp decode/subtitle_converter.hpp decode/embedded_cue.hpp
-    decode/film_rates.hpp decode/subtitle_layout.hpp
+    decode/film_rates.hpp decode/subtitle_layout.hpp decode/prose_text.hpp
     native_tags.hpp source_stream.hpp
   PUBLIC hearth::node_scan
   PRIVATE
     fmt::fmt PkgConfig::TAGLIB PkgConfig::AVFORMAT PkgConfig::VIPS PkgConfig::XXHASH
-    PkgConfig::LIBXML2 hearth::input_bounds nlohmann_json::nlohmann_json
+    PkgConfig::LIBXML2 PkgConfig::UCHARDET hearth::input_bounds nlohmann_json::nlohmann_json
     ${LIBRAW_LINK_LIBRARIES})  # Its imported target would add -fopenmp.
 add_executable(hearth-prober prober_main.cpp)
 target_link_libraries(hearth-prober PRIVATE hearth::node_database_reader hearth::node_prober)

@@ -180,7 +180,7 @@ std::uint64_t big_endian_in(std::string_view bytes) {
 }  // namespace
 
 std::vector<CueFile> parse_cue_sheet(std::string_view content) {
-  const auto text = decode_any_text(content.substr(0, cue_text_bytes_max));
+  const auto text = decode_name_list(content.substr(0, cue_text_bytes_max));
   CueReader reader;
   for (std::string_view rest = text; !rest.empty();) {
     reader.read_line(ascii_trim(take_field(rest, "\r\n")));

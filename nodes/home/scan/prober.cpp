@@ -1,10 +1,10 @@
 #include "nodes/home/scan/prober.hpp"
 
-#include "messages/base/legacy_text.hpp"
 #include "nodes/home/scan/decode/ascii.hpp"
 #include "nodes/home/scan/decode/av_picture.hpp"
 #include "nodes/home/scan/decode/embedded_cue.hpp"
 #include "nodes/home/scan/decode/playlist_text.hpp"
+#include "nodes/home/scan/decode/prose_text.hpp"
 #include "nodes/home/scan/decode/sound_hash.hpp"
 #include "nodes/home/scan/decode/subtitle_converter.hpp"
 
@@ -146,7 +146,7 @@ Bytes embedded_art(const ByteSource& file, const MediaType& type) {
 
 Bytes read_lyrics(const ByteSource& file, const MediaType* type) {
   constexpr std::size_t lyrics_file_bytes_max = 256U << 10U;
-  const auto lyrics = type == nullptr ? decode_any_text(file.read(0, lyrics_file_bytes_max))
+  const auto lyrics = type == nullptr ? decode_prose(file.read(0, lyrics_file_bytes_max))
                                       : examine(file, type->prober, ArtNeed::type).tags.lyrics();
   return {lyrics.begin(), lyrics.end()};
 }

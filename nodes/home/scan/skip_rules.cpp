@@ -130,7 +130,7 @@ bool is_wastebasket(std::string_view path, const std::vector<std::string>& subfo
 IgnoreRules::IgnoreRules(std::string_view content, std::string folder,
                          std::shared_ptr<const IgnoreRules> outer, PatternSyntax syntax)
     : folder_(std::move(folder)), outer_(std::move(outer)) {
-  for (auto& line : split_at_any(decode_any_text(content), "\r\n")) {
+  for (auto& line : split_at_any(decode_name_list(content), "\r\n")) {
     line.erase(line.find_last_not_of(" \t") + 1);
     line.erase(0, line.find_first_not_of(" \t"));
     is_blank_ = is_blank_ && line.empty();

@@ -1,11 +1,11 @@
 #include "nodes/home/scan/decode/description_text.hpp"
 
-#include "messages/base/legacy_text.hpp"
 #include "messages/base/text.hpp"
 #include "nodes/home/scan/decode/ascii.hpp"
 #include "nodes/home/scan/decode/byte_source.hpp"
 #include "nodes/home/scan/decode/capture_time.hpp"
 #include "nodes/home/scan/decode/photo_metadata.hpp"
+#include "nodes/home/scan/decode/prose_text.hpp"
 #include "storage/input/bounded_json.hpp"
 
 #include <algorithm>
@@ -329,7 +329,7 @@ std::string json_string(const nlohmann::json& value) {
 }  // namespace
 
 ProbeAnswer parse_nfo(std::string_view content) {
-  const auto xml = nfo_as_xml(decode_any_text(content));
+  const auto xml = nfo_as_xml(decode_prose(content));
   const std::unique_ptr<xmlDoc, decltype(&xmlFreeDoc)> document(
       xmlReadMemory(xml.data(), static_cast<int>(xml.size()), nullptr, "UTF-8",
                     XML_PARSE_RECOVER | XML_PARSE_NONET | XML_PARSE_NOERROR | XML_PARSE_NOWARNING),
@@ -402,7 +402,7 @@ ProbeAnswer parse_takeout_json(std::string_view content) {
 
 ProbeAnswer parse_xmp(std::string_view content) {
   ProbeAnswer answer;
-  read_photo_metadata(ByteSource(std::string_view()), decode_any_text(content), answer);
+  read_photo_metadata(ByteSource(std::string_view()), decode_prose(content), answer);
   answer.readable = true;
   return answer;
 }

@@ -53,7 +53,7 @@ ProbeAnswer parse_smart_playlist(std::string_view content) {
   if (content.size() > smart_file_bytes_max) {
     return answer;
   }
-  if (const auto file = read_smart_file(decode_any_text(content))) {
+  if (const auto file = read_smart_file(decode_name_list(content))) {
     const auto& json = file.value().json;
     answer.readable = true;
     answer.title = file.value().name;
@@ -65,7 +65,7 @@ ProbeAnswer parse_smart_playlist(std::string_view content) {
 }
 
 ProbeAnswer parse_playlist(std::string_view content) {
-  const auto text = decode_any_text(content);
+  const auto text = decode_name_list(content);
   auto rest = ascii_trim(text);
   if (rest.find('\0') != std::string_view::npos ||
       rest.find("#EXT-X-TARGETDURATION") != std::string_view::npos ||

@@ -1,9 +1,9 @@
 #include "nodes/home/scan/decode/subtitle_converter.hpp"
 
-#include "messages/base/legacy_text.hpp"
 #include "messages/base/text.hpp"
 #include "nodes/home/scan/decode/ascii.hpp"
 #include "nodes/home/scan/decode/av_input.hpp"
+#include "nodes/home/scan/decode/prose_text.hpp"
 #include "nodes/home/scan/probe_answer.hpp"
 
 #include <algorithm>
@@ -125,7 +125,7 @@ std::string subtitle_file_text(const ByteSource& file) {
   if (is_vobsub || file.size() > art_bytes_max) {
     return {};
   }
-  std::string text(ascii_trim(decode_any_text(file.read(0, art_bytes_max))));
+  std::string text(ascii_trim(decode_prose(file.read(0, art_bytes_max))));
   if (text.find('\n') == std::string::npos) {
     std::ranges::replace(text, '\r', '\n');
   }
@@ -164,7 +164,7 @@ Bytes convert_subtitles(const ByteSource& file, const MediaType& type, std::uint
   }
   if (format != CueFormat::webvtt || !text.starts_with("WEBVTT")) {  // That keeps its layout.
     auto [cues, ass_head] = is_external ? cues_in_text(text) : decode_cues(file, nullptr, stream);
-    text = cues.empty() ? "" : decode_any_text(write_cues(std::move(cues), format, ass_head));
+    text = cues.empty() ? "" : decode_prose(write_cues(std::move(cues), format, ass_head));
   }
   return {text.begin(), text.end()};
 }

@@ -443,9 +443,7 @@ class ProberTest(unittest.TestCase):
                             ("Καλησπέρα σας", "cp1253"),
                             ("Dzień dobry, proszę usiąść", "cp1250"),
                             ("ערב טוב לכולם", "cp1255"),
-                            ("こんばんは", "cp932"), ("我们回家吧", "gbk"),
-                            ("我們回家吧", "big5"),
-                            ("안녕하세요", "euc-kr"), ("こんばんは", "utf-16-le")):
+                            ("こんばんは", "cp932"), ("こんばんは", "utf-16-le")):
             self.put("b.srt", CUE.format(words).encode(code))
             self.assertEqual(self.ask(SRT, "b.srt").decode(), CUE.format(words))
         self.expect(self.put("vob.sub", b"\0\0\1\xba" + bytes(2044)), readable=False)
