@@ -81,7 +81,7 @@ hearth_layer(machines FOLDER actors
     library/marks/smart_fields.cpp library/marks/smart_rules.cpp library/marks/succession_table.cpp
     library/names/audiobook_names.cpp library/names/capture_dates.cpp
     library/names/photo_numbering.cpp
-    library/names/edit_suffixes.cpp
+    library/names/edit_suffixes.cpp library/names/legacy_text.cpp
     library/names/catalogue_order.cpp library/names/episode_paths.cpp library/names/film_names.cpp
     library/names/name_pattern.cpp library/names/release_words.cpp library/names/stable_hash.cpp
     library/names/text_folding.cpp library/names/track_labels.cpp library/names/video_path.cpp
@@ -202,7 +202,7 @@ hearth_layer(machines FOLDER actors
     library/marks/smart_fields.hpp library/marks/smart_rules.hpp library/marks/succession_table.hpp
     library/names/audiobook_names.hpp library/names/capture_dates.hpp
     library/names/photo_numbering.hpp
-    library/names/edit_suffixes.hpp
+    library/names/edit_suffixes.hpp library/names/legacy_text.hpp
     library/names/catalogue_order.hpp library/names/episode_paths.hpp library/names/film_names.hpp
     library/names/name_pattern.hpp library/names/packed_credits.hpp library/names/packed_tags.hpp
     library/names/plain_flac.hpp library/names/release_words.hpp library/names/stable_hash.hpp
@@ -246,6 +246,7 @@ hearth_layer(machines FOLDER actors
     runtime/durations.hpp runtime/lateness.hpp runtime/step.hpp runtime/telemetry_event.hpp
   PUBLIC hearth::messages hearth::storage
   PRIVATE hearth::input_bounds PkgConfig::ICU_I18N nlohmann_json::nlohmann_json)
+hearth_alone(library/names/legacy_text.cpp)  # hearth-prober needs it without the catalogue.
 
 # Sanitizers and fuzzers have their own allocator, and a shared library leaves its host's alone.
 set(is_program "$<STREQUAL:$<TARGET_PROPERTY:TYPE>,EXECUTABLE>")

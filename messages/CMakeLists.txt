@@ -27,7 +27,6 @@ target_include_directories(hearth_schema SYSTEM PUBLIC "${CAPNPC_OUTPUT_DIR}")
 target_link_libraries(hearth_schema PUBLIC CapnProto::capnp)
 set_target_properties(hearth_schema PROPERTIES UNITY_BUILD ${HEARTH_UNITY} UNITY_BUILD_BATCH_SIZE 0)
 
-hearth_find_modules(ICU_UC icu-uc)
 hearth_find_modules(CRYPTO libcrypto)
 hearth_layer(messages FOLDER messages
   SOURCES
@@ -58,7 +57,7 @@ hearth_layer(messages FOLDER messages
     base/names.cpp
     home/library_codec.cpp home/library_question.cpp
     home/access_wire.cpp home/personal_commands.cpp home/personal_wire.cpp
-    base/legacy_text.cpp base/language.cpp home/film_streams_codec.cpp
+    base/language.cpp home/film_streams_codec.cpp
     edge/edge_codec.cpp edge/home_name.cpp seal/edge_permit.cpp edge/renewal_schedule.cpp
     home/access_codec.cpp seal/md5.cpp
     directory/avatar_image.cpp directory/suspension_codec.cpp
@@ -95,7 +94,7 @@ hearth_layer(messages FOLDER messages
     home/catalogue_events.hpp home/item_details.hpp home/library_question.hpp home/list_options.hpp
     home/selection.hpp home/personal_changed.hpp home/stream_messages.hpp home/trust_messages.hpp
     home/personal_events.hpp home/personal_messages.hpp home/rendition.hpp home/views.hpp
-    base/legacy_text.hpp base/language.hpp home/film_streams.hpp
+    base/language.hpp home/film_streams.hpp
     home/copied_segment.hpp
     edge/edge_messages.hpp edge/home_name.hpp edge/tunnel.hpp seal/edge_permit.hpp
     edge/certificate_policy.hpp edge/renewal_schedule.hpp
@@ -114,7 +113,6 @@ hearth_layer(messages FOLDER messages
     envelope/wire_codec.hpp
     seal/node_list_codec.hpp seal/noise_nonce.hpp seal/noise_pattern.hpp seal/noise_symmetric.hpp
     seal/signed_body.hpp seal/validity.hpp seal/wire_bytes.hpp
-  PRIVATE hearth_schema PkgConfig::SODIUM PkgConfig::UTF8PROC PkgConfig::ICU_UC PkgConfig::CRYPTO)
+  PRIVATE hearth_schema PkgConfig::SODIUM PkgConfig::UTF8PROC PkgConfig::CRYPTO)
 target_sources(hearth_messages PRIVATE "${codec_source}")
-hearth_alone(base/legacy_text.cpp)  # Only its users need ICU, and hearth-sandbox is none.
 hearth_alone("${codec_source}")

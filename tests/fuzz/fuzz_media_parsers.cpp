@@ -2,9 +2,9 @@
 
 #include "actors/library/entries/artwork.hpp"
 #include "actors/library/names/capture_dates.hpp"
+#include "actors/library/names/legacy_text.hpp"
 #include "actors/library/names/video_roles.hpp"
 #include "messages/base/check.hpp"
-#include "messages/base/legacy_text.hpp"
 #include "messages/base/text.hpp"
 #include "nodes/home/scan/decode/audio_frames.hpp"
 #include "nodes/home/scan/decode/capture_time.hpp"

@@ -2,9 +2,9 @@
 
 #include "actors/library/catalogue/better_copies.hpp"
 #include "actors/library/catalogue/moved_files.hpp"
+#include "actors/library/names/legacy_text.hpp"
 #include "actors/library/names/stable_hash.hpp"
 #include "actors/library/names/text_folding.hpp"
-#include "messages/base/legacy_text.hpp"
 #include "messages/base/limits.hpp"
 
 #include <algorithm>

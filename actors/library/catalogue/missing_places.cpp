@@ -1,6 +1,6 @@
 #include "actors/library/catalogue/missing_places.hpp"
 
-#include "messages/base/legacy_text.hpp"
+#include "actors/library/names/legacy_text.hpp"
 #include "messages/base/limits.hpp"
 #include "messages/base/text.hpp"
 

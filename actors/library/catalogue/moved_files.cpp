@@ -3,8 +3,8 @@
 #include "actors/library/entries/catalogue_store.hpp"
 #include "actors/library/names/audiobook_names.hpp"
 #include "actors/library/names/capture_dates.hpp"
+#include "actors/library/names/legacy_text.hpp"
 #include "actors/library/names/text_folding.hpp"
-#include "messages/base/legacy_text.hpp"
 
 #include <utility>
 

@@ -4,8 +4,8 @@
 #include "actors/library/lists/followed_files.hpp"
 #include "actors/library/lists/playlist_lists.hpp"
 #include "actors/library/marks/personal_data.hpp"
+#include "actors/library/names/legacy_text.hpp"
 #include "actors/library/names/text_folding.hpp"
-#include "messages/base/legacy_text.hpp"
 #include "messages/home/personal_commands.hpp"
 
 namespace hearth::home {

@@ -3,8 +3,8 @@
 #include "actors/library/entries/film_files.hpp"
 #include "actors/library/entries/tag_values.hpp"
 #include "actors/library/names/film_names.hpp"
+#include "actors/library/names/legacy_text.hpp"
 #include "actors/library/names/text_folding.hpp"
-#include "messages/base/legacy_text.hpp"
 #include "messages/base/text.hpp"
 
 #include <algorithm>

@@ -1,9 +1,9 @@
 #include "actors/library/entries/list_key.hpp"
 
 #include "actors/library/entries/music_tags.hpp"
+#include "actors/library/names/legacy_text.hpp"
 #include "actors/library/names/text_folding.hpp"
 #include "messages/base/check.hpp"
-#include "messages/base/legacy_text.hpp"
 #include "messages/base/text.hpp"
 
 #include <algorithm>

@@ -1,8 +1,8 @@
 #include "actors/library/entries/tag_values.hpp"
 
 #include "actors/library/entries/catalogue_store.hpp"
+#include "actors/library/names/legacy_text.hpp"
 #include "actors/library/names/text_folding.hpp"
-#include "messages/base/legacy_text.hpp"
 #include "messages/base/text.hpp"
 #include "messages/seal/digest.hpp"
 

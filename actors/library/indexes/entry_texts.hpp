@@ -2,8 +2,8 @@
 
 #include "actors/library/entries/catalogue_store.hpp"
 #include "actors/library/indexes/search_index.hpp"
+#include "actors/library/names/legacy_text.hpp"
 #include "actors/library/names/packed_tags.hpp"
-#include "messages/base/legacy_text.hpp"
 #include "messages/base/text.hpp"
 
 #include <cstddef>

@@ -1,8 +1,8 @@
 #include "actors/library/indexes/playlist_files.hpp"
 
 #include "actors/library/indexes/album_lists.hpp"
+#include "actors/library/names/legacy_text.hpp"
 #include "actors/library/names/text_folding.hpp"
-#include "messages/base/legacy_text.hpp"
 
 #include <algorithm>
 #include <functional>

@@ -1,7 +1,7 @@
 #include "actors/library/indexes/untagged_tracks.hpp"
 
+#include "actors/library/names/legacy_text.hpp"
 #include "actors/library/names/text_folding.hpp"
-#include "messages/base/legacy_text.hpp"
 
 #include <string_view>
 

@@ -4,10 +4,10 @@
 #include "actors/library/entries/tag_values.hpp"
 #include "actors/library/lists/library_lists.hpp"
 #include "actors/library/names/film_names.hpp"
+#include "actors/library/names/legacy_text.hpp"
 #include "actors/library/names/text_folding.hpp"
 #include "actors/library/works/film_work.hpp"
 #include "actors/library/works/recording.hpp"
-#include "messages/base/legacy_text.hpp"
 
 #include <range/v3/view/reverse.hpp>
 

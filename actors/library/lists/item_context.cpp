@@ -10,8 +10,8 @@
 #include "actors/library/lists/playlist_lists.hpp"
 #include "actors/library/lists/whole_film.hpp"
 #include "actors/library/marks/cleared_plays.hpp"
+#include "actors/library/names/legacy_text.hpp"
 #include "actors/library/names/stable_hash.hpp"
-#include "messages/base/legacy_text.hpp"
 #include "messages/base/limits.hpp"
 #include "messages/home/views.hpp"
 

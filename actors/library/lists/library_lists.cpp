@@ -14,8 +14,8 @@
 #include "actors/library/lists/playlist_lists.hpp"
 #include "actors/library/lists/selected_lists.hpp"
 #include "actors/library/lists/song_choices.hpp"
+#include "actors/library/names/legacy_text.hpp"
 #include "actors/library/names/text_folding.hpp"
-#include "messages/base/legacy_text.hpp"
 #include "messages/home/views.hpp"
 
 #include <algorithm>

@@ -4,9 +4,9 @@
 #include "actors/library/entries/stream_source.hpp"
 #include "actors/library/marks/cleared_plays.hpp"
 #include "actors/library/names/film_names.hpp"
+#include "actors/library/names/legacy_text.hpp"
 #include "actors/library/names/text_folding.hpp"
 #include "actors/library/names/track_labels.hpp"
-#include "messages/base/legacy_text.hpp"
 #include "messages/base/limits.hpp"
 #include "messages/base/text.hpp"
 

@@ -1,7 +1,7 @@
 #include "actors/library/names/track_labels.hpp"
 
+#include "actors/library/names/legacy_text.hpp"
 #include "messages/base/language.hpp"
-#include "messages/base/legacy_text.hpp"
 #include "messages/base/limits.hpp"
 #include "messages/base/text.hpp"
 

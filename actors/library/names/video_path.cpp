@@ -1,8 +1,8 @@
 #include "actors/library/names/video_path.hpp"
 
+#include "actors/library/names/legacy_text.hpp"
 #include "actors/library/names/name_pattern.hpp"
 #include "actors/library/names/text_folding.hpp"
-#include "messages/base/legacy_text.hpp"
 
 #include <algorithm>
 #include <utility>

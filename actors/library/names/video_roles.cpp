@@ -3,11 +3,11 @@
 #include "actors/library/names/capture_dates.hpp"
 #include "actors/library/names/episode_paths.hpp"
 #include "actors/library/names/film_names.hpp"
+#include "actors/library/names/legacy_text.hpp"
 #include "actors/library/names/name_pattern.hpp"
 #include "actors/library/names/release_words.hpp"
 #include "actors/library/names/stable_hash.hpp"
 #include "actors/library/names/text_folding.hpp"
-#include "messages/base/legacy_text.hpp"
 #include "messages/base/text.hpp"
 
 #include <algorithm>

@@ -1,10 +1,10 @@
 #include "actors/library/works/film_work.hpp"
 
 #include "actors/library/names/film_names.hpp"
+#include "actors/library/names/legacy_text.hpp"
 #include "actors/library/names/stable_hash.hpp"
 #include "actors/library/names/text_folding.hpp"
 #include "actors/library/names/video_roles.hpp"
-#include "messages/base/legacy_text.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,6 +1,6 @@
 #include "nodes/cli/library/import_file.hpp"
 
-#include "messages/base/legacy_text.hpp"
+#include "actors/library/names/legacy_text.hpp"
 #include "messages/base/outside_text.hpp"
 #include "messages/home/personal_events.hpp"
 #include "nodes/common/import/database_export.hpp"

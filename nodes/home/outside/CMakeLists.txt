@@ -1,4 +1,5 @@
 # outside: the services of others that a home may use, TMDB and ListenBrainz.
+hearth_find_modules(ICU_UC icu-uc)
 hearth_layer(node_outside FOLDER nodes/home/outside
   SOURCES listen_order.cpp listen_queue.cpp
     scrobble_routes.cpp scrobbler.cpp service_json.cpp tmdb_answer.cpp

@@ -2,9 +2,9 @@
 
 #include "actors/library/entries/item_trace.hpp"
 #include "actors/library/entries/scan_scope.hpp"
+#include "actors/library/names/legacy_text.hpp"
 #include "actors/library/names/stable_hash.hpp"
 #include "actors/library/names/text_folding.hpp"
-#include "messages/base/legacy_text.hpp"
 #include "messages/base/text.hpp"
 #include "nodes/home/scan/cue_text.hpp"
 #include "nodes/home/scan/media_file.hpp"

@@ -1,7 +1,7 @@
 #include "nodes/home/scan/cue_text.hpp"
 
+#include "actors/library/names/legacy_text.hpp"
 #include "actors/library/names/text_tags.hpp"
-#include "messages/base/legacy_text.hpp"
 #include "messages/base/text.hpp"
 #include "nodes/home/scan/decode/ascii.hpp"
 #include "nodes/home/scan/probe_answer.hpp"

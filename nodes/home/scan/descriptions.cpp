@@ -5,11 +5,11 @@
 #include "actors/library/names/capture_dates.hpp"
 #include "actors/library/names/edit_suffixes.hpp"
 #include "actors/library/names/film_names.hpp"
+#include "actors/library/names/legacy_text.hpp"
 #include "actors/library/names/name_pattern.hpp"
 #include "actors/library/names/stable_hash.hpp"
 #include "actors/library/names/text_folding.hpp"
 #include "actors/library/names/video_roles.hpp"
-#include "messages/base/legacy_text.hpp"
 #include "messages/base/text.hpp"
 
 #include <algorithm>

@@ -2,11 +2,11 @@
 
 #include "actors/library/entries/item_trace.hpp"
 #include "actors/library/names/film_names.hpp"
+#include "actors/library/names/legacy_text.hpp"
 #include "actors/library/names/release_words.hpp"
 #include "actors/library/names/stable_hash.hpp"
 #include "actors/library/names/text_folding.hpp"
 #include "actors/library/names/video_roles.hpp"
-#include "messages/base/legacy_text.hpp"
 #include "messages/base/text.hpp"
 #include "nodes/home/scan/descriptions.hpp"
 

@@ -2,9 +2,9 @@
 
 #include "actors/library/entries/artwork.hpp"
 #include "actors/library/names/film_names.hpp"
+#include "actors/library/names/legacy_text.hpp"
 #include "actors/library/names/text_folding.hpp"
 #include "actors/library/names/video_path.hpp"
-#include "messages/base/legacy_text.hpp"
 #include "nodes/home/scan/song_files.hpp"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 #include "nodes/home/scan/scan_ledger.hpp"
 
+#include "actors/library/names/legacy_text.hpp"
 #include "actors/library/names/text_folding.hpp"
-#include "messages/base/legacy_text.hpp"
 #include "messages/base/limits.hpp"
 #include "messages/home/item_details.hpp"
 #include "nodes/home/scan/probe_answer.hpp"

@@ -1,8 +1,8 @@
 #include "nodes/home/scan/scan_run.hpp"
 
 #include "actors/library/entries/item_id.hpp"
+#include "actors/library/names/legacy_text.hpp"
 #include "actors/library/names/text_folding.hpp"
-#include "messages/base/legacy_text.hpp"
 #include "nodes/common/support/text/time_text.hpp"
 #include "nodes/home/scan/cue_files.hpp"
 #include "nodes/home/scan/hidden_media.hpp"

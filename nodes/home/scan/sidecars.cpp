@@ -2,10 +2,10 @@
 
 #include "actors/library/entries/scan_scope.hpp"
 #include "actors/library/names/film_names.hpp"
+#include "actors/library/names/legacy_text.hpp"
 #include "actors/library/names/text_folding.hpp"
 #include "actors/library/names/track_labels.hpp"
 #include "actors/library/names/video_roles.hpp"
-#include "messages/base/legacy_text.hpp"
 #include "messages/base/text.hpp"
 #include "nodes/home/scan/decode/ascii.hpp"
 #include "nodes/home/scan/media_type.hpp"

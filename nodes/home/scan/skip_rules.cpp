@@ -1,8 +1,8 @@
 #include "nodes/home/scan/skip_rules.hpp"
 
+#include "actors/library/names/legacy_text.hpp"
 #include "actors/library/names/name_pattern.hpp"
 #include "actors/library/names/text_folding.hpp"
-#include "messages/base/legacy_text.hpp"
 #include "messages/base/text.hpp"
 #include "nodes/home/scan/decode/ascii.hpp"
 

@@ -1,6 +1,6 @@
 #include "nodes/home/scan/decode/media_tags.hpp"
 
-#include "messages/base/legacy_text.hpp"
+#include "actors/library/names/legacy_text.hpp"
 #include "messages/base/text.hpp"
 #include "nodes/home/scan/decode/ascii.hpp"
 #include "nodes/home/scan/decode/tag_forms.hpp"

@@ -1,6 +1,6 @@
 #include "nodes/home/scan/decode/photo_metadata.hpp"
 
-#include "messages/base/legacy_text.hpp"
+#include "actors/library/names/legacy_text.hpp"
 #include "messages/base/text.hpp"
 #include "nodes/home/scan/decode/ascii.hpp"
 #include "nodes/home/scan/decode/capture_time.hpp"

@@ -1,7 +1,7 @@
 #include "nodes/home/scan/decode/playlist_text.hpp"
 
 #include "actors/library/marks/smart_rules.hpp"
-#include "messages/base/legacy_text.hpp"
+#include "actors/library/names/legacy_text.hpp"
 #include "messages/base/limits.hpp"
 #include "messages/base/text.hpp"
 #include "nodes/home/scan/decode/ascii.hpp"

@@ -1,7 +1,7 @@
 // The prober's text parsers and protocol. tests/system/library/catalogue/prober_test.py covers
 // whole files.
 
-#include "messages/base/legacy_text.hpp"
+#include "actors/library/names/legacy_text.hpp"
 #include "messages/base/text.hpp"
 #include "nodes/common/sandbox/child_process.hpp"
 #include "nodes/common/support/files/unique_fd.hpp"

@@ -5,7 +5,7 @@
 // sets of 14 Western phrases from gettext catalogues, pooled like an album's tags, uchardet 0.0.7
 // damaged 72, and these models none. In other code pages it read 99% correctly, against 96% here.
 
-#include "messages/base/legacy_text.hpp"
+#include "actors/library/names/legacy_text.hpp"
 
 #include "messages/base/outside_text.hpp"
 #include "messages/base/text.hpp"
