@@ -1,6 +1,7 @@
 #include "actors/edge/proxy_header.hpp"
 
 #include "messages/base/fixed_bytes.hpp"
+#include "messages/base/text.hpp"
 
 #include <algorithm>
 #include <charconv>
@@ -43,12 +44,7 @@ ParsedHeader parse_proxy_v1(std::string_view text) {
   if (end == std::string_view::npos) {
     return text.size() < proxy_v1_bytes_max ? ParsedHeader(std::nullopt) : bad_proxy_header();
   }
-  std::vector<std::string_view> words;
-  for (auto start = proxy_v1_signature.size(); start <= end;) {
-    const auto space = std::min(text.find(' ', start), end);
-    words.push_back(text.substr(start, space - start));
-    start = space + 1;
-  }
+  const auto words = split(text.substr(0, end).substr(proxy_v1_signature.size()), ' ');
   ProxyHeader header{end + 2, std::nullopt};
   if (words.front() == "UNKNOWN") {
     return std::optional(header);

@@ -76,18 +76,8 @@ bool is_utf8(std::string_view text) {
   if (std::all_of(text.begin(), text.end(), is_ascii)) {
     return true;  // as most texts are: the tables are for the others
   }
-  const auto* at = reinterpret_cast<const utf8proc_uint8_t*>(text.data());
-  auto left = static_cast<utf8proc_ssize_t>(text.size());
-  while (left > 0) {
-    utf8proc_int32_t code_point = 0;
-    const auto taken = utf8proc_iterate(at, left, &code_point);
-    if (taken <= 0) {
-      return false;
-    }
-    at += taken;
-    left -= taken;
-  }
-  return true;
+  return utf8proc_decompose(reinterpret_cast<const utf8proc_uint8_t*>(text.data()),
+                            std::ssize(text), nullptr, 0, {}) >= 0;
 }
 
 std::optional<std::string> nfc(std::string_view text) {

@@ -54,7 +54,7 @@ const Confinement places[] = {
      R"(^messages/home/|^tests/(messages|support)/|/personal_taste_test\.cpp$)",
      "their fields have several meanings: build a command, and let to_wire translate it"},
     {R"(#include\s*[<"]sodium)",
-     R"(^messages/seal/|^sim/world/(entropy|light_seal)|^tests/messages/seal)",
+     R"(^messages/(seal/|base/fixed_bytes)|^sim/world/(entropy|light_seal)|^tests/messages/seal)",
      "one place for cryptography; the simulator swaps its random source and its arithmetic"},
     {R"((system|steady|high_resolution)_clock::now|clock_gettime|gettimeofday|\btime\(nullptr\))",
      R"(^nodes/|^bench/|^sim/program/|^tests/(nodes|system)/)",

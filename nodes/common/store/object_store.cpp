@@ -1,6 +1,7 @@
 #include "nodes/common/store/object_store.hpp"
 
 #include "messages/base/outside_text.hpp"
+#include "messages/base/text.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -24,14 +25,11 @@ Result<std::vector<ObjectInfo>> list_all(ObjectStore& store, const std::string& 
 }
 
 Result<void> check_key(std::string_view key) {
-  bool is_valid = key.size() <= key_bytes_max &&
-                  std::all_of(key.begin(), key.end(), [](char c) { return c >= ' ' && c <= '~'; });
-  for (std::size_t at = 0; is_valid && at <= key.size();) {
-    const auto end = std::min(key.find('/', at), key.size());
-    is_valid = end > at && end - at <= key_segment_bytes_max && key[at] != '.';
-    at = end + 1;
-  }
-  if (is_valid) {
+  const auto is_segment = [](std::string_view part) {
+    return !part.empty() && part.size() <= key_segment_bytes_max && part.front() != '.';
+  };
+  if (key.size() <= key_bytes_max && std::ranges::all_of(split(key, '/'), is_segment) &&
+      std::ranges::all_of(key, [](char c) { return c >= ' ' && c <= '~'; })) {
     return {};
   }
   return Error{ErrorCode::value_invalid,

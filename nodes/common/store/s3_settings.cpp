@@ -19,14 +19,13 @@ namespace {
 using Section = std::map<std::string, std::string>;
 
 constexpr std::size_t aws_file_bytes_max = 1U << 20U;
-constexpr std::string_view blanks = " \t\r\n";
 
 Error bad_setting(std::string detail) {
   return {ErrorCode::value_invalid, std::move(detail)};
 }
 
 std::string stripped(std::string_view text) {
-  return std::string(trim(text, blanks));
+  return std::string(trim(text));
 }
 
 bool consists_of(std::string_view text, std::string_view beside_alphanumerics) {

@@ -31,10 +31,8 @@ std::string cookie_value_of(const std::string& token, const seal::SecretKey& sec
 std::vector<std::string> cookies_named(const http::Request& request, std::string_view name) {
   std::vector<std::string> values;
   const auto field = request.fields.find("cookie").value_or("");
-  for (std::string_view cookies = field; !cookies.empty();) {
-    const auto end = std::min(cookies.find(';'), cookies.size());
-    const auto pair = http::trimmed(cookies.substr(0, end));
-    cookies.remove_prefix(std::min(end + 1, cookies.size()));
+  for (const auto cookie : split(field, ';')) {
+    const auto pair = http::trimmed(cookie);
     const auto equals = pair.find('=');
     if (equals != std::string_view::npos && pair.substr(0, equals) == name) {
       values.emplace_back(pair.substr(equals + 1));

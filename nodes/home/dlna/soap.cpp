@@ -35,9 +35,7 @@ xmlNode* first_child_of(std::string_view name, xmlNode* siblings) {
 }
 
 std::string_view without_padding(std::string_view text) {
-  constexpr std::string_view padding(" \t\r\n\0", 5);
-  text.remove_prefix(std::min(text.find_first_not_of(padding), text.size()));
-  return text.substr(0, text.find_last_not_of(padding) + 1);
+  return trim(text, {" \t\r\n\0", 5});
 }
 
 std::unique_ptr<xmlDoc, void (*)(xmlDoc*)> read_xml(std::string_view text) {

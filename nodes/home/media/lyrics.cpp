@@ -16,8 +16,7 @@ constexpr std::size_t lyrics_text_bytes_max = std::size_t{1} << 20U;
 constexpr std::size_t lyric_lines_max = 10'000;
 
 std::string_view without_blanks(std::string_view text) {
-  text.remove_prefix(std::min(text.size(), text.find_first_not_of(" \t")));
-  return text.substr(0, text.find_last_not_of(" \t") + 1);
+  return trim(text, " \t");
 }
 
 /// Reads "mm:ss", "mm:ss.fff", "mm:ss:ff" and "hh:mm:ss.fff".

@@ -130,9 +130,8 @@ bool is_wastebasket(std::string_view path, const std::vector<std::string>& subfo
 IgnoreRules::IgnoreRules(std::string_view content, std::string folder,
                          std::shared_ptr<const IgnoreRules> outer, PatternSyntax syntax)
     : folder_(std::move(folder)), outer_(std::move(outer)) {
-  for (auto& line : split_at_any(decode_name_list(content), "\r\n")) {
-    line.erase(line.find_last_not_of(" \t") + 1);
-    line.erase(0, line.find_first_not_of(" \t"));
+  for (const auto& raw : split_at_any(decode_name_list(content), "\r\n")) {
+    const auto line = trim(raw);
     is_blank_ = is_blank_ && line.empty();
     if (!line.empty() && line.front() != '#') {
       add(comparable_name(line), syntax);

@@ -7,6 +7,7 @@
 #include "nodes/home/transcode/ffmpeg_command.hpp"
 
 #include "messages/base/language.hpp"
+#include "messages/base/text.hpp"
 #include "nodes/home/media/film_encoding.hpp"
 #include "nodes/home/media/track_choice.hpp"
 #include "nodes/home/transcode/ffmpeg_input.hpp"
@@ -318,14 +319,15 @@ std::vector<std::string> ffmpeg_arguments(const home::Item& item, const Renditio
                                           std::span<const std::uint64_t> cuts_ms,
                                           bool is_economical) {
   const auto encoding = media::encoding_of(item, rendition);
-  return split_options(
+  return split_at_any(
       fmt::format("-nostdin -loglevel error -filter_threads 1 -filter_complex_threads {} -copyts"
                   " {} {} -map_metadata -1 -map_chapters -1 -fflags +bitexact -flush_packets 0 {}"
                   " pipe:1",
                   threads_for(encoding), starts_at_zero_anyway(item) ? "" : "-start_at_zero",
                   track_options(item, rendition, encoding, cuts_ms, is_economical),
                   media::is_hls(rendition.format) ? segment_muxer_options(rendition)
-                                                  : stream_muxer_options(rendition, encoding)));
+                                                  : stream_muxer_options(rendition, encoding)),
+      " ");
 }
 
 bool is_reproducible(const home::Item& item, const Rendition& rendition) {

@@ -1,6 +1,5 @@
 #include "nodes/home/transcode/ffmpeg_input.hpp"
 
-#include "messages/base/text.hpp"
 #include "nodes/home/media/track_choice.hpp"
 
 #include <algorithm>
@@ -101,10 +100,6 @@ std::string sound_specifier(const home::Item& item, std::optional<std::uint32_t>
   const auto track = media::sound_of(item, sound);
   return item.details.sounds.empty() || track.file != 0 ? "a:0"
                                                         : stream_specifier(item, track.stream);
-}
-
-std::vector<std::string> split_options(const std::string& options) {
-  return split_at_any(options, " ");
 }
 
 }  // namespace hearth::transcode

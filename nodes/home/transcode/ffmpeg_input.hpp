@@ -32,6 +32,4 @@ namespace hearth::transcode {
 [[nodiscard]] std::string sound_specifier(const home::Item& item,
                                           std::optional<std::uint32_t> sound);
 
-[[nodiscard]] std::vector<std::string> split_options(const std::string& options);
-
 }  // namespace hearth::transcode

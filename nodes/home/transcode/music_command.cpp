@@ -1,5 +1,6 @@
 #include "nodes/home/transcode/music_command.hpp"
 
+#include "messages/base/text.hpp"
 #include "nodes/home/media/encoding.hpp"
 #include "nodes/home/media/track_choice.hpp"
 #include "nodes/home/transcode/ffmpeg_input.hpp"
@@ -80,11 +81,12 @@ std::vector<std::string> music_arguments(const home::Item& item, const home::Ren
                            music_encoder(rendition.format, encoding), encoding.audio_kbps,
                            encoding.sample_rate_hz, encoding.channels);
   }
-  return split_options(
+  return split_at_any(
       fmt::format("-nostdin -loglevel error -filter_threads 1 {} -map 0:{} -map_chapters -1"
                   " -fflags +bitexact -flush_packets 0 -f {} pipe:1",
                   options, sound_specifier(item, rendition.sound),
-                  span.is_counted ? "u8" : music_muxer(rendition.format, encoding)));
+                  span.is_counted ? "u8" : music_muxer(rendition.format, encoding)),
+      " ");
 }
 
 }  // namespace hearth::transcode

@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <nlohmann/json.hpp>
 
 namespace hearth {
@@ -52,11 +53,7 @@ std::string json_object(const std::vector<std::pair<std::string_view, std::strin
 }
 
 std::string json_array(const std::vector<std::string>& values) {
-  std::string text;
-  for (const auto& value : values) {
-    text += (text.empty() ? "" : ",") + value;
-  }
-  return "[" + text + "]";
+  return fmt::format("[{}]", fmt::join(values, ","));
 }
 
 }  // namespace hearth
