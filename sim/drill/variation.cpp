@@ -1,5 +1,6 @@
 #include "sim/drill/variation.hpp"
 
+#include "messages/base/text.hpp"
 #include "sim/drill/toml_value.hpp"
 
 #include <range/v3/range/conversion.hpp>
@@ -19,11 +20,6 @@ std::optional<std::size_t> whole_number_in(std::string_view text) {
   std::size_t number = 0;
   const auto [end, failure] = std::from_chars(text.begin(), text.end(), number);
   return failure == std::errc{} && end == text.end() ? std::optional(number) : std::nullopt;
-}
-
-std::string without_spaces_around(std::string_view text) {
-  text.remove_prefix(std::min(text.find_first_not_of(' '), text.size()));
-  return std::string(text.substr(0, text.find_last_not_of(' ') + 1));
 }
 
 /// Commas in brackets, braces and quotes belong to their value.
@@ -72,10 +68,10 @@ TomlValue* part_of_value(TomlValue& parent, const std::string& key) {
 
 Result<std::vector<Variation>> variations_from(std::string_view text) {
   const auto equals = std::min(text.find('='), text.size());
-  const auto key = without_spaces_around(text.substr(0, equals));
+  const auto key = std::string(trim(text.substr(0, equals), " "));
   std::vector<Variation> all;
   for (const auto& listed : listed_values(text.substr(std::min(equals + 1, text.size())))) {
-    const auto value = without_spaces_around(listed);
+    const auto value = std::string(trim(listed, " "));
     const auto dots = std::min(value.find(".."), value.size());
     const auto first = whole_number_in(value.substr(0, dots));
     const auto last = whole_number_in(value.substr(std::min(dots + 2, value.size())));

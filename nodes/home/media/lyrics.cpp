@@ -15,10 +15,6 @@ namespace {
 constexpr std::size_t lyrics_text_bytes_max = std::size_t{1} << 20U;
 constexpr std::size_t lyric_lines_max = 10'000;
 
-std::string_view without_blanks(std::string_view text) {
-  return trim(text, " \t");
-}
-
 /// Reads "mm:ss", "mm:ss.fff", "mm:ss:ff" and "hh:mm:ss.fff".
 std::optional<std::uint64_t> lrc_time_ms(std::string_view text) {
   const auto colons = std::ranges::count(text, ':');
@@ -65,14 +61,14 @@ std::string without_word_times(std::string_view line) {
       text += c;
     }
   }
-  return std::string(without_blanks(text));
+  return std::string(trim(text, " \t"));
 }
 
 /// LrcReader collects the timed and the other lines of one text.
 class LrcReader {
  public:
   void read(std::string_view line) {
-    line = without_blanks(line);
+    line = trim(line, " \t");
     bool has_header = false;
     while (read_header(line)) {
       has_header = true;
@@ -90,7 +86,7 @@ class LrcReader {
         break;
       }
       starts.push_back(*start);
-      line = without_blanks(line.substr(end + 1));
+      line = trim(line.substr(end + 1), " \t");
     }
     const auto text = without_word_times(line);
     if (starts.empty()) {
@@ -142,11 +138,11 @@ class LrcReader {
     if (colon == std::string_view::npos) {
       return false;
     }
-    const auto name = ascii_lower(without_blanks(line.substr(1, colon - 1)));
+    const auto name = ascii_lower(trim(line.substr(1, colon - 1), " \t"));
     if (names.find(" " + name + " ") == std::string_view::npos) {
       return false;
     }
-    auto value = without_blanks(line.substr(colon + 1, end - colon - 1));
+    auto value = trim(line.substr(colon + 1, end - colon - 1), " \t");
     if (name == "offset") {
       value.remove_prefix(value.starts_with('+') ? 1 : 0);
       std::from_chars(value.data(), value.data() + value.size(), offset_ms_);
@@ -154,7 +150,7 @@ class LrcReader {
                value.size() <= home::language_bytes_max) {
       language_ = without_word_times(value);
     }
-    line = without_blanks(line.substr(end + 1));
+    line = trim(line.substr(end + 1), " \t");
     return true;
   }
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <algorithm>
+#include <boost/algorithm/string/trim.hpp>
 #include <charconv>
 #include <cstdint>
 #include <string>
@@ -10,13 +11,7 @@ namespace hearth::home {
 
 /// Drops spaces and control characters at both ends.
 [[nodiscard]] inline std::string_view ascii_trim(std::string_view text) {
-  while (!text.empty() && static_cast<std::uint8_t>(text.front()) <= ' ') {
-    text.remove_prefix(1);
-  }
-  while (!text.empty() && static_cast<std::uint8_t>(text.back()) <= ' ') {
-    text.remove_suffix(1);
-  }
-  return text;
+  return boost::trim_copy_if(text, [](unsigned char c) { return c <= ' '; });
 }
 
 /// Removes the first field and its separator from `text`, and returns the field.
