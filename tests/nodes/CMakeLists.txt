@@ -91,8 +91,8 @@ hearth_test(nodes_operators IN nodes_cluster
 hearth_test(nodes_storage IN nodes_common
   SOURCES
     nodes/common/support/commit_thread_test.cpp nodes/common/support/daily_purge_test.cpp
-    nodes/common/process/log_copy_test.cpp
-  LINKS hearth::node_process hearth::node_storage)
+    nodes/common/process/log_copy_test.cpp nodes/home/personal_replay_test.cpp
+  LINKS hearth::node_process hearth::node_storage hearth::storage_rocks)
 
 hearth_test(nodes_visit IN nodes_home
   SOURCES nodes/home/renderer/play_queue_test.cpp nodes/home/visit/visit_policy_test.cpp
