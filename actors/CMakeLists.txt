@@ -76,6 +76,7 @@ hearth_layer(machines FOLDER actors
     library/lists/series_progress.cpp library/lists/smart_lists.cpp library/smart/smart_pass.cpp
     library/smart/smart_song.cpp library/lists/song_choices.cpp library/lists/whole_film.cpp
     library/marks/change_stamps.cpp library/marks/entry_origins.cpp library/marks/known_items.cpp
+    library/marks/event_subjects.cpp
     library/marks/personal_budget.cpp library/marks/personal_data.cpp library/marks/personal_log.cpp
     library/marks/personal_history.cpp library/marks/personal_checks.cpp
     library/marks/smart_fields.cpp library/marks/smart_rules.cpp library/marks/succession_table.cpp
@@ -197,6 +198,7 @@ hearth_layer(machines FOLDER actors
     library/lists/series_progress.hpp library/lists/smart_lists.hpp library/smart/smart_pass.hpp
     library/smart/smart_song.hpp library/lists/song_choices.hpp library/lists/whole_film.hpp
     library/marks/change_stamps.hpp library/marks/entry_origins.hpp library/marks/known_items.hpp
+    library/marks/event_subjects.hpp
     library/marks/personal_budget.hpp library/marks/personal_data.hpp library/marks/personal_log.hpp
     library/marks/personal_history.hpp library/marks/personal_checks.hpp
     library/marks/smart_fields.hpp library/marks/smart_rules.hpp library/marks/succession_table.hpp

@@ -56,8 +56,9 @@ hearth_layer(messages FOLDER messages
     base/outside_text.cpp base/user_folders.cpp
     base/names.cpp
     home/library_codec.cpp home/library_question.cpp
-    home/access_wire.cpp home/personal_commands.cpp home/personal_wire.cpp
     base/language.cpp home/film_streams_codec.cpp
+    home/access_wire.cpp home/personal_changed.cpp home/personal_commands.cpp
+    home/personal_wire.cpp
     edge/edge_codec.cpp edge/home_name.cpp seal/edge_permit.cpp edge/renewal_schedule.cpp
     home/access_codec.cpp seal/md5.cpp
     directory/avatar_image.cpp directory/suspension_codec.cpp

@@ -6,7 +6,7 @@
 
 # These only call the codecs, and must not see the templates that define them.
 hearth_unit(questions "messages/home/(access_wire|item|library_question|sealed_request)"
-  "messages/home/personal_(commands|wire)")
+  "messages/home/personal_(changed|commands|wire)")
 # An edit rebuilds whole units, so these bring together the sources that use the same headers.
 hearth_unit(client actors/access/ actors/chain/ actors/client/ actors/visit/)
 hearth_unit(directory actors/directory/ actors/edge/ actors/events/ actors/fleet/)
@@ -14,7 +14,7 @@ hearth_unit(link actors/link/ actors/raft/ actors/runtime/)
 hearth_unit(catalogue actors/library/catalogue/ actors/library/entries/ actors/library/names/)
 # Among the machines and the protocols, only these four units see the commands of personal data.
 hearth_unit(home actors/home/ actors/library/library_)
-hearth_unit(changes actors/library/changes/ actors/library/marks/personal_
+hearth_unit(changes actors/library/changes/ "actors/library/marks/(personal|event)_"
   "actors/library/(lists/film_marks|links/linked_item)")
 hearth_unit(jellyfin nodes/home/jellyfin/ nodes/home/api/personal_ nodes/home/api/transfer_)
 hearth_unit(subsonic nodes/home/subsonic/ "nodes/home/gateway/(session_source|stream_fetcher)"

@@ -86,7 +86,7 @@ Revocations taken_away_by(const LibraryQuestion& question, const AccountId& acco
   } else if (personal != nullptr && personal->is<ForgetHistory>()) {
     each_record(PersonalLog::stream, [&](const Bytes& record) {
       const auto event = decode_record(record).value();
-      if (event.change.id == personal->id && !event.stamps.empty()) {
+      if (event.id == personal->id && !event.stamps.empty()) {
         news[cleared_subject + to_text(account)] = {};
         return;
       }

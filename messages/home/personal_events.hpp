@@ -138,7 +138,8 @@ struct HistoryEntry {
 };
 
 struct PersonalChange;
-struct PersonalChanged;  // personal_changed.hpp has it, because it holds a command.
+struct PersonalChanged;  // personal_changed.hpp has these, because they hold commands.
+struct PersonalEvent;
 
 struct PersonalAccount {
   AccountId account = {};

@@ -1,8 +1,5 @@
 #include "messages/home/personal_wire.hpp"
 
-#include "messages/envelope/codec.hpp"
-#include "messages/home/personal_changed.hpp"
-
 #include <algorithm>
 #include <utility>
 
@@ -215,38 +212,6 @@ PersonalChange from_wire(const ChangePersonal& wire) {
     change.made_at_ms = 0;  // These carry a time of their own in that field.
   }
   return change;
-}
-
-Bytes encode_record(const PersonalChanged& event) {
-  auto change = to_wire(event.change);
-  change.languages = event.languages.value_or(change.languages);
-  change.forgotten = event.forgotten;
-  return encode(PersonalRecord{event.account, event.at_ms, std::move(change), event.imported,
-                               event.relinks, event.replaced, event.languages.has_value(),
-                               event.erases, event.followed, event.stamps, event.succession,
-                               event.noted});
-}
-
-Result<PersonalChanged> decode_record(BytesView bytes) {
-  auto decoded = decode<PersonalRecord>(bytes);
-  if (!decoded) {
-    return decoded.error();
-  }
-  auto& record = decoded.value();
-  return PersonalChanged{
-      .account = record.account,
-      .at_ms = record.at_ms,
-      .change = from_wire(record.change),
-      .imported = std::move(record.imported),
-      .relinks = std::move(record.relinks),
-      .replaced = std::move(record.replaced),
-      .languages = record.sets_languages ? std::optional(record.change.languages) : std::nullopt,
-      .erases = record.erases,
-      .followed = std::move(record.followed),
-      .stamps = std::move(record.stamps),
-      .succession = std::move(record.succession),
-      .noted = std::move(record.noted),
-      .forgotten = std::move(record.change.forgotten)};
 }
 
 }  // namespace hearth::home

@@ -64,7 +64,7 @@ struct ChangePersonal {
   friend bool operator==(const ChangePersonal&, const ChangePersonal&) = default;
 };
 
-/// PersonalRecord is the form in which a `PersonalChanged` is stored.
+/// PersonalRecord is the form in which a `PersonalChanged` is stored. See personal_changed.cpp.
 struct PersonalRecord {
   AccountId account = {};
   std::int64_t at_ms = 0;

@@ -1,10 +1,8 @@
 // Any bytes as a file of personal data. What is accepted must pass the wire and be exportable.
 
 #include "messages/base/check.hpp"
-#include "messages/envelope/codec.hpp"
-#include "messages/home/personal_changed.hpp"
+#include "messages/home/library_question.hpp"
 #include "messages/home/personal_events.hpp"
-#include "messages/home/personal_wire.hpp"
 #include "nodes/home/api/personal_file.hpp"
 
 #include <algorithm>
@@ -23,8 +21,9 @@ int test_one_input(const std::uint8_t* data, std::size_t size) {
   }
   for (const auto& change :
        file ? file.value().changes : std::vector<hearth::home::PersonalChange>()) {
-    const hearth::home::PersonalChanged sent{{}, 0, change};
-    HEARTH_CHECK(hearth::home::decode_record(encode_record(sent)).value() == sent);
+    const auto read = hearth::home::unpack_question(hearth::home::personal_change_kind,
+                                                    hearth::home::pack_question({}, change));
+    HEARTH_CHECK(std::get<hearth::home::PersonalChange>(read.value()) == change);
     for (const auto& item : change.described()) {
       HEARTH_CHECK(std::ranges::count(hearth::gateway::m3u_entry(item), '\n') <= 2);
     }

@@ -157,27 +157,55 @@ TEST(PersonalWire, AChangeKeepsEveryFieldThatItsActionReadsAndNoOther) {
   }
 }
 
-TEST(PersonalWire, ARecordKeepsItsBytesWhileItHoldsATypedCommand) {
-  for (unsigned seed = 0; seed < 1000; ++seed) {
+/// One of each type, in the order of the variant.
+std::vector<PersonalEvent> draw_personal_events(DrawnFields& draw) {
+  const std::vector<MarkedItem> marks{{draw.id(), {draw.below(9)}}};
+  return {NothingChanged{},
+          AddFavourite{draw.id()},
+          RemoveFavourite{draw.id()},
+          CountPlay{draw.id(), draw.flag()},
+          SetPosition{draw.id(), draw.below(9), draw.flag()},
+          CreatePlaylist{draw.text(), draw.ids(), draw_edit(draw)},
+          EditPlaylist{draw.id(), draw.text(), draw_edit(draw)},
+          ReplaceEntries{draw.id(), draw.ids(), draw_edit(draw), draw.flag()},
+          AppendEntries{draw.id(), draw.ids(), draw_edit(draw)},
+          DeletePlaylist{draw.id()},
+          SaveQueue{draw.ids(), draw.below(9), draw.below(9), draw.text(), draw.id()},
+          MarksReplaced{marks, {draw.id_or_zero()}},
+          MarksImported{marks},
+          ItemsRelinked{{{draw.id(), draw.id()}}},
+          LanguagesSet{{draw.text(), draw.text()}},
+          PlaylistFollowed{{draw.id(), draw.text(), draw.ids()}},
+          HistoryForgotten{},
+          AccountErased{}};
+}
+
+TEST(PersonalRecords, EveryEventComesBackFromItsBytes) {
+  for (unsigned seed = 0; seed < 200; ++seed) {
     DrawnFields draw(seed);
-    PersonalRecord stored{.account = AccountId{{1}},
-                          .at_ms = 2,
-                          .change = to_wire(from_wire(draw_personal_wire(draw))),
-                          .imported = {{ItemId{{3}}}},
-                          .relinks = {{ItemId{{4}}, ItemId{{5}}}},
-                          .replaced = {{ItemId{{6}}}},
-                          .sets_languages = seed % 2 == 0,
-                          .erases = seed % 3 == 0,
-                          .followed = {ItemId{{7}}},
-                          .stamps = {{.at_ms = 8}},
-                          .succession = {ItemId{{9}}},
-                          .noted = {{ChangeId{{10}}}}};
-    if (stored.sets_languages) {
-      stored.change.languages = {"de", "en"};
+    std::set<std::size_t> types;
+    for (const auto& what : draw_personal_events(draw)) {
+      types.insert(what.index());
+      PersonalChanged event{AccountId{{1}}, 2, what, ChangeId{draw.id_or_zero().bytes}};
+      event.stamps = {{.at_ms = draw.below(9)}};
+      event.noted.step.id = ChangeId{draw.id_or_zero().bytes};
+      event.forgotten.resize(event.is<HistoryForgotten>() ? 1 : 0, ChangeId{{3}});
+      ASSERT_TRUE(decode_record(encode_record(event)).value() == event) << seed;
     }
-    const auto bytes = encode(stored);
-    ASSERT_EQ(encode_record(decode_record(bytes).value()), bytes) << seed;
+    ASSERT_EQ(types.size(), std::variant_size_v<PersonalEvent::variant>);
   }
+}
+
+TEST(PersonalRecords, OneThatCombinesEventsLosesNoneOfThem) {
+  const auto bytes = encode(
+      PersonalRecord{.change = {.action = PersonalAction::unfavourite, .languages = {"de", "en"}},
+                     .imported = {{ItemId{{3}}}},
+                     .relinks = {{ItemId{{4}}, ItemId{{5}}}},
+                     .replaced = {{ItemId{{6}}}},
+                     .sets_languages = true,
+                     .succession = {ItemId{{9}}}});
+  EXPECT_EQ(decode_record(bytes).value().further.size(), 3U);
+  EXPECT_EQ(encode_record(decode_record(bytes).value()), bytes);
 }
 
 TEST(PersonalWire, RestoringNoFilesIsNeverReadAsMarkingAllUnwatched) {

@@ -65,146 +65,131 @@ Result<void> complete_playlist_change(PersonalChange& change, bool has_family,
   return {};
 }
 
-/// RecordWriter writes one command into the log record `event`. So that every release can read it,
-/// a command that the first release lacked is stored as its effect, such as the item's new rating.
+/// RecordWriter returns the event for one command. A command that is no `LoggedCommand` becomes its
+/// effect, such as the item's new rating. `record` gets the event's time, stamps and history.
 struct RecordWriter {
+  using Written = Result<PersonalEvent>;
+
   const PersonalChange& change;
-  PersonalChanged& event;
+  PersonalChanged& record;
   ChangeOrder& order;
   const LibraryItems& items;
 
-  Result<void> operator()(const AddFavourite& command) const {
-    // `since_ms` backdates a favourite that an undo restores. `event.stamps` keeps the real time.
-    event.at_ms = std::min(event.at_ms, command.since_ms.value_or(event.at_ms));
-    event.change = {AddFavourite{command.item}, change.id, change.made_at_ms};
-    return {};
+  Written operator()(const AddFavourite& command) const {
+    // `since_ms` backdates a favourite that an undo restores. `record.stamps` keeps the real time.
+    record.at_ms = std::min(record.at_ms, command.since_ms.value_or(record.at_ms));
+    return PersonalEvent(AddFavourite{command.item});
   }
 
   /// An audiobook has one resume position, so setting a nonzero one clears those in the book's
   /// other files. A bookmark leaves them alone.
-  Result<void> operator()(const SetPosition& command) const {
+  Written operator()(const SetPosition& command) const {
     const auto& store = items.store();
     const auto& personal = items.view().personal();
     const bool leaves_others = command.position_ms != 0 && !command.is_bookmark;
     const auto book = leaves_others ? book_of(items, command.item) : no_slot;
+    std::vector<MarkedItem> changed;
     for (const auto other : book == no_slot ? std::vector<Slot>() : items.groups().files(book)) {
       if (const auto id = store.at(other).id;
           id != command.item && personal.marks_of(id).position_ms != 0) {
-        event.replaced.emplace_back(MarkedItem{id, personal.marks_of(id)}).marks.position_ms = 0;
+        changed.emplace_back(MarkedItem{id, personal.marks_of(id)}).marks.position_ms = 0;
       }
     }
-    if (event.replaced.empty()) {
-      return store_unchanged();
+    if (changed.empty()) {
+      return PersonalEvent(command);
     }
     auto marks = personal.marks_of(command.item);
     marks.position_ms = command.position_ms;
-    marks.played_at_ms = event.at_ms;
-    event.replaced.push_back({command.item, marks});
-    return {};
+    marks.played_at_ms = record.at_ms;
+    changed.push_back({command.item, marks});
+    return event_for_marks(std::move(changed));
   }
 
-  Result<void> operator()(const SetRating& command) const {
-    auto& marks = replace_marks(command.item);
-    marks.rating = static_cast<std::uint8_t>(command.stars);
-    marks.is_rated = true;
-    return check_rating(command.stars);
+  Written operator()(const SetRating& command) const {
+    HEARTH_TRY(check_rating(command.stars));
+    auto rated = marked(command.item);
+    rated.marks.rating = static_cast<std::uint8_t>(command.stars);
+    rated.marks.is_rated = true;
+    return event_for_marks({rated});
   }
 
-  Result<void> operator()(const SetWatched& command) const {
-    const auto files = expand_containers(items, {command.item});
-    return files ? set_watched(files.value(), true) : files.error();
+  Written operator()(const SetWatched& command) const {
+    HEARTH_TRY_VALUE(files, expand_containers(items, {command.item}));
+    return set_watched(files, true);
   }
 
-  Result<void> operator()(const SetUnwatched& command) const {
-    auto files = expand_containers(items, {command.item});
-    if (!files) {
-      return files.error();
-    }
+  Written operator()(const SetUnwatched& command) const {
+    HEARTH_TRY_VALUE(files, expand_containers(items, {command.item}));
     if (const auto group = items.find(command.item); group && group->is_group()) {
       for (const auto episode : deleted_episodes_in(items, group->slot())) {
         // Reset deleted episodes too, as "Next up" still counts them as watched.
-        files.value().push_back(items.id(episode));
+        files.push_back(items.id(episode));
       }
     }
-    return set_watched(files.value(), false);
+    return set_watched(files, false);
   }
 
-  Result<void> operator()(const RestoreProgress& command) const {
-    const auto files = expand_containers(items, {command.item});
-    if (!files) {
-      return files.error();
-    }
+  Written operator()(const RestoreProgress& command) const {
+    HEARTH_TRY_VALUE(files, expand_containers(items, {command.item}));
+    std::vector<MarkedItem> changed;
     for (const auto& stated : command.files) {
-      if (!items.find(stated.file) || std::ranges::count(files.value(), stated.file) == 0 ||
+      if (!items.find(stated.file) || std::ranges::count(files, stated.file) == 0 ||
           !order.claim(MarkAspect::watched, stated.file)) {
         continue;
       }
-      auto& marks = replace_marks(stated.file);
+      auto& marks = changed.emplace_back(marked(stated.file)).marks;
       marks.play_count = stated.play_count;
       if (order.claim(MarkAspect::position, stated.file)) {
         marks.position_ms = stated.position_ms;
-        marks.played_at_ms = std::max<std::int64_t>(0, std::min(stated.played_at_ms, event.at_ms));
+        marks.played_at_ms = std::max<std::int64_t>(0, std::min(stated.played_at_ms, record.at_ms));
       }
     }
-    return {};
+    return event_for_marks(std::move(changed));
   }
 
-  Result<void> operator()(const HideSeries& command) const { return hide(command.item, true); }
-  Result<void> operator()(const UnhideSeries& command) const { return hide(command.item, false); }
+  Written operator()(const HideSeries& command) const { return hide(command.item, true); }
+  Written operator()(const UnhideSeries& command) const { return hide(command.item, false); }
 
-  Result<void> operator()(const UndoChange& command) const {
-    return write_undo(command, event, order, items);
-  }
+  Written operator()(const UndoChange& command) const { return undo_event(command, order, items); }
 
-  Result<void> operator()(const ForgetHistory& command) const {
+  Written operator()(const ForgetHistory& command) const {
     for (const auto& entry : items.view().personal().history().entries()) {
       if (is_for_device(items, entry) &&
           (command.is_all || std::ranges::count(command.changes, entry.step.id) != 0)) {
-        event.forgotten.push_back(entry.step.id);
+        record.forgotten.push_back(entry.step.id);
       }
     }
     if (command.is_all && items.view().tv().is_zero()) {  // See cleared_plays.hpp.
-      const auto at_ms = std::max(event.at_ms, history_cleared_at(items.view().personal()));
-      event.stamps.push_back({MarkAspect::position, view_id(View::history), at_ms, change.id});
+      const auto at_ms = std::max(record.at_ms, history_cleared_at(items.view().personal()));
+      record.stamps.push_back({MarkAspect::position, view_id(View::history), at_ms, record.id});
     }
-    return {};
+    return record.forgotten.empty() ? PersonalEvent(NothingChanged{}) : HistoryForgotten{};
   }
 
-  Result<void> operator()(const SaveQueue& command) const {
-    event.change = {with_its_list(command, items), change.id, change.made_at_ms};
-    return {};
+  Written operator()(const SaveQueue& command) const {
+    return PersonalEvent(with_its_list(command, items));
   }
 
-  Result<void> operator()(const SetLanguages& command) const {
-    event.languages = languages_after(change, items.view().personal());
-    return check_languages(command.languages);
+  Written operator()(const SetLanguages& command) const {
+    HEARTH_TRY(check_languages(command.languages));
+    return PersonalEvent(LanguagesSet{languages_after(change, items.view().personal())});
   }
 
-  Result<void> operator()(
-      const OneOf<RemoveFavourite, CountPlay, CreatePlaylist> auto& /*command*/) const {
-    return store_unchanged();
+  Written operator()(const OneOf<RemoveFavourite, CountPlay, CreatePlaylist> auto& command) const {
+    return PersonalEvent(command);
   }
-  Result<void> operator()(const PlaylistCommand auto& /*command*/) const {
-    return store_unchanged();
-  }
-  Result<void> operator()(const ImportCommand auto& /*command*/) const {
+  Written operator()(const PlaylistCommand auto& command) const { return PersonalEvent(command); }
+  Written operator()(const ImportCommand auto& /*command*/) const {
     return Error{ErrorCode::value_invalid, "an import is not stored as such"};
   }
 
-  [[nodiscard]] Result<void> store_unchanged() const {
-    event.change = change;
-    return {};
-  }
-
-  /// Copies the marks of `id` (rating, position etc.) into the log record, for the caller to edit.
-  [[nodiscard]] PersonalMarks& replace_marks(const ItemId& id) const {
+  /// Returns the present marks of `id` (rating, position etc.), for the caller to edit.
+  [[nodiscard]] MarkedItem marked(const ItemId& id) const {
     const auto ref = items.find(id);
-    event.replaced.push_back({id, ref ? items.marks(*ref) : items.view().personal().marks_of(id)});
-    return event.replaced.back().marks;
+    return {id, ref ? items.marks(*ref) : items.view().personal().marks_of(id)};
   }
 
-  [[nodiscard]] Result<void> hide(const ItemId& id, bool is_hidden) const {
-    replace_marks(id).is_hidden = is_hidden;
+  [[nodiscard]] Written hide(const ItemId& id, bool is_hidden) const {
     const auto ref = items.find(id).value();
     if (const auto collection = items.item(ref).collection; collection != Collection::series &&
                                                             collection != Collection::album &&
@@ -213,36 +198,44 @@ struct RecordWriter {
           ErrorCode::value_invalid,
           "only a series, an album or a playlist can be hidden: give a seriesId or albumId"};
     }
-    return {};
+    auto hidden = marked(id);
+    hidden.marks.is_hidden = is_hidden;
+    return event_for_marks({hidden});
   }
 
-  [[nodiscard]] Result<void> set_watched(const std::vector<ItemId>& files, bool is_watched) const {
+  [[nodiscard]] PersonalEvent set_watched(const std::vector<ItemId>& files, bool is_watched) const {
+    std::vector<MarkedItem> changed;
     for (const auto& id : files) {
       if (!order.claim(MarkAspect::watched, id)) {
         continue;
       }
-      auto& marks = replace_marks(id);
+      auto& marks = changed.emplace_back(marked(id)).marks;
       if (order.claim(MarkAspect::position, id)) {
         marks.position_ms = 0;
         // A file that was already watched keeps its last-played time, except in an audiobook,
         // which resumes after the file that was played last.
         if (!is_watched || marks.play_count == 0 || book_of(items, id) != no_slot) {
-          marks.played_at_ms = is_watched ? event.at_ms : 0;
+          marks.played_at_ms = is_watched ? record.at_ms : 0;
         }
       }
       marks.play_count = is_watched ? std::max(marks.play_count, 1U) : 0;
     }
-    return {};
+    return event_for_marks(std::move(changed));
   }
 };
 
-/// Copies `change` for a follow-up change to `item`. The copy's id is derived from both ids, so a
-/// retry is recognised. Its leading bytes, which identify the sending device, stay the same.
+/// Returns the id for a follow-up to the change `id` that concerns `item`. It is derived from both,
+/// so a retry is recognised. Its leading bytes, which identify the sending device, stay the same.
+ChangeId further_id(ChangeId id, const ItemId& item) {
+  for (auto at = change_device_bytes; at < ChangeId::size; ++at) {
+    id.bytes.at(at) ^= item.bytes.at(at);
+  }
+  return id;
+}
+
 PersonalChange further_change(PersonalChange change, const ItemId& item) {
   change.set_target(item);
-  for (auto at = change_device_bytes; at < ChangeId::size; ++at) {
-    change.id.bytes.at(at) ^= item.bytes.at(at);
-  }
+  change.id = further_id(change.id, item);
   return change;
 }
 
@@ -304,15 +297,15 @@ Result<void> complete_record(PersonalChange change, PersonalChanged& event, Chan
       return completed;
     }
   }
-  event.change = neutral_change(change.id);
-  auto written = std::visit(RecordWriter{change, event, order, items}, change.command);
+  event.id = change.id;
+  event.made_at_ms = change.made_at_ms;
+  HEARTH_TRY_VALUE(what, std::visit(RecordWriter{change, event, order, items}, change.command));
+  event.what = std::move(what);
   spread_marks(event, items);
-  if (written) {
-    event.noted = history_entry_of(change, event, items);
-    event.noted.tv = event.noted.step.id.is_zero() ? ItemId{} : items.view().tv();
-    fit_into_history(event, items.view().personal().history());
-  }
-  return written;
+  event.noted = history_entry_of(change, event, items);
+  event.noted.tv = event.noted.step.id.is_zero() ? ItemId{} : items.view().tv();
+  fit_into_history(event, items.view().personal().history());
+  return {};
 }
 
 std::vector<PersonalChange> changes_for_heirs(const PersonalChange& wanted,
@@ -342,13 +335,14 @@ std::vector<PersonalChange> changes_for_heirs(const PersonalChange& wanted,
   return changes;
 }
 
-std::vector<PersonalChange> positions_in_other_versions(const PersonalChange& change,
-                                                        const LibraryItems& items) {
+std::vector<PersonalChanged> positions_in_other_versions(const PersonalChanged& event,
+                                                         const LibraryItems& items) {
   const auto& store = items.store();
-  const auto file = store.find(change.target());
-  std::vector<PersonalChange> changes;
-  if (!change.is<SetPosition>() || file == no_slot) {
-    return changes;
+  const auto* place = event.as<SetPosition>();
+  const auto file = place != nullptr ? store.find(place->item) : no_slot;
+  std::vector<PersonalChanged> events;
+  if (file == no_slot) {
+    return events;
   }
   const auto& cards = items.index().cards();
   for (const auto& version : cards.versions(file)) {
@@ -358,10 +352,13 @@ std::vector<PersonalChange> positions_in_other_versions(const PersonalChange& ch
     // Only versions of about equal length qualify. One split into parts has length zero here.
     if (version.front() != file && own.cut == other.cut && shorter_ms != 0 &&
         longer_ms - shorter_ms <= same_cut_slack_ms) {
-      changes.push_back(further_change(change, store.at(version.front()).id));
+      const auto id = store.at(version.front()).id;
+      events.push_back({event.account, event.at_ms,
+                        SetPosition{id, place->position_ms, place->is_bookmark},
+                        further_id(event.id, id), event.made_at_ms});
     }
   }
-  return changes;
+  return events;
 }
 
 std::optional<PersonalChange> queue_after_undo(const PersonalChange& wanted,
@@ -395,12 +392,12 @@ std::optional<PersonalChange> unhiding_by(const PersonalChange& wanted, const Li
   return change;
 }
 
-std::vector<std::pair<AccountId, PersonalChange>> rules_after_rename(const PersonalChange& wanted,
-                                                                     const FamilyNames& family,
-                                                                     const LibraryItems& items) {
-  std::vector<std::pair<AccountId, PersonalChange>> changes;
-  const auto* edit = wanted.as<EditPlaylist>();
-  if (edit == nullptr || edit->name.empty()) {
+std::vector<PersonalChanged> rules_after_rename(const PersonalChanged& event,
+                                                const FamilyNames& family,
+                                                const LibraryItems& items) {
+  std::vector<PersonalChanged> changes;
+  const auto* edit = event.as<EditPlaylist>();
+  if (edit == nullptr) {
     return changes;
   }
   const auto name = trimmed_name(edit->name);
@@ -415,7 +412,7 @@ std::vector<std::pair<AccountId, PersonalChange>> rules_after_rename(const Perso
           rules != playlist.rules) {
         EditPlaylist command{id, playlist.name};
         command.edit.rules = rules;
-        changes.emplace_back(account, further_change(wanted, id)).second.command = command;
+        changes.push_back({account, event.at_ms, std::move(command), further_id(event.id, id)});
       }
     }
   }

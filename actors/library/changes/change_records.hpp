@@ -4,7 +4,6 @@
 #include "actors/library/changes/late_changes.hpp"
 
 #include <optional>
-#include <utility>
 #include <vector>
 
 namespace hearth::home {
@@ -20,10 +19,10 @@ namespace hearth::home {
 [[nodiscard]] std::vector<PersonalChange> changes_for_heirs(const PersonalChange& wanted,
                                                             const Succession& succession);
 
-/// If `change` sets a position in a film, returns the same change for the other single-file
+/// If `event` sets a position in a film, returns the same event for the other single-file
 /// versions of that cut. A device that sees only one version, such as a TV, can then resume too.
-[[nodiscard]] std::vector<PersonalChange> positions_in_other_versions(const PersonalChange& change,
-                                                                      const LibraryItems& items);
+[[nodiscard]] std::vector<PersonalChanged> positions_in_other_versions(const PersonalChanged& event,
+                                                                       const LibraryItems& items);
 
 /// If `wanted` undoes a change to the file that the saved queue is playing, returns the change that
 /// moves the queue to the restored file and position, if any. Other devices follow the queue.
@@ -35,9 +34,10 @@ namespace hearth::home {
 [[nodiscard]] std::optional<PersonalChange> unhiding_by(const PersonalChange& wanted,
                                                         const LibraryItems& items);
 
-/// If `wanted` renames a playlist, returns the changes that make the stored smart playlists of the
-/// caller and their `family` go on naming it. Precondition: `wanted` has not been applied yet.
-[[nodiscard]] std::vector<std::pair<AccountId, PersonalChange>> rules_after_rename(
-    const PersonalChange& wanted, const FamilyNames& family, const LibraryItems& items);
+/// If `event` renames a playlist, returns the events that make the stored smart playlists of the
+/// caller and their `family` go on naming it. Precondition: `event` has not been applied yet.
+[[nodiscard]] std::vector<PersonalChanged> rules_after_rename(const PersonalChanged& event,
+                                                              const FamilyNames& family,
+                                                              const LibraryItems& items);
 
 }  // namespace hearth::home

@@ -3,7 +3,7 @@
 #include "actors/library/changes/late_changes.hpp"
 #include "actors/library/changes/playlist_copies.hpp"
 #include "messages/base/names.hpp"
-#include "messages/home/personal_changed.hpp"
+#include "messages/home/personal_commands.hpp"
 
 #include <algorithm>
 #include <array>
@@ -71,17 +71,17 @@ const Playlist* playlist_like(const std::string& name, std::int64_t created_at_m
   return named == nullptr && renamed.size() == 1 ? renamed.front() : named;
 }
 
-void add_lacking_marks(const ItemId& id, PersonalMarks marks, const LibraryItems& items,
-                       PersonalChanged& event) {
+void add_lacking_marks(const ItemId& id, PersonalMarks marks, std::int64_t at_ms,
+                       const LibraryItems& items, std::vector<MarkedItem>& lacking) {
   const auto before = items.view().personal().marks_of(id);
   marks = without_cleared(marks, id, items);
   if (marks.position_ms != 0 && marks.played_at_ms == 0 && before.played_at_ms == 0) {
-    marks.played_at_ms = event.at_ms;
+    marks.played_at_ms = at_ms;
   }
   auto after = before;
   merge_marks(after, marks, std::max(before.play_count, marks.play_count));
   if (after != before) {
-    event.imported.push_back({id, marks});
+    lacking.push_back({id, marks});
   }
 }
 

@@ -18,9 +18,9 @@ namespace hearth::home {
                                             const LibraryView& view,
                                             std::optional<bool> is_smart = {});
 
-/// Adds an item's imported `marks` (rating, plays etc.) to `event`, unless the account has or has
-/// cleared them. An undated resume position gets the time of `event`, but loses to any local play.
-void add_lacking_marks(const ItemId& id, PersonalMarks marks, const LibraryItems& items,
-                       PersonalChanged& event);
+/// Adds an item's imported `marks` (rating, plays etc.) to `lacking`, unless the account has or
+/// has cleared them. An undated resume position gets the time `at_ms`, but loses to any local play.
+void add_lacking_marks(const ItemId& id, PersonalMarks marks, std::int64_t at_ms,
+                       const LibraryItems& items, std::vector<MarkedItem>& lacking);
 
 }  // namespace hearth::home

@@ -5,7 +5,6 @@
 #include "actors/library/works/recording.hpp"
 #include "messages/envelope/codec.hpp"
 #include "messages/home/personal_changed.hpp"
-#include "messages/home/personal_commands.hpp"
 
 #include <algorithm>
 #include <set>
@@ -82,24 +81,24 @@ RelinkKind EarlierRelinks::judge(const ItemId& from, const ItemId& to) {
 }
 
 bool EarlierRelinks::migrate(PersonalChanged& event, const PersonalData& data) {
-  if (!event.relinks.empty() && event.relinks.front().kind == RelinkKind::unstated) {
-    for (auto& each : event.relinks) {
+  if (auto* relinked = std::get_if<ItemsRelinked>(&event.what);
+      relinked != nullptr && relinked->relinks.front().kind == RelinkKind::unstated) {
+    for (auto& each : relinked->relinks) {
       each.kind = judge(each.from, each.to);
     }
     return true;
   }
   // When files were split or merged, release 0.5 logged the effect on a playlist as a
   // `ReplaceEntries` whose change id is the playlist's id. Only those records are migrated below.
-  const auto& change = event.change;
-  const auto edited = data.playlists().find(change.target());
-  if (!change.is<ReplaceEntries>() || change.id.bytes != change.target().bytes ||
-      edited == data.playlists().end()) {
+  const auto* replace = event.as<ReplaceEntries>();
+  if (replace == nullptr || event.id.bytes != replace->playlist.bytes ||
+      !data.playlists().contains(replace->playlist)) {
     return false;
   }
-  const auto& before = edited->second;
-  const std::set<ItemId> kept(change.entries().begin(), change.entries().end());
-  auto& after = event.followed = before;
-  replace_entries(after, change.entries());
+  const auto& before = data.playlists().at(replace->playlist);
+  const std::set<ItemId> kept(replace->items.begin(), replace->items.end());
+  auto after = before;
+  replace_entries(after, replace->items);
   for (std::size_t at = 0; at < after.items.size(); ++at) {
     bool is_given = std::ranges::count(before.items, after.items[at]) != 0;
     for (std::size_t old = 0; old < before.items.size() && !is_given; ++old) {
@@ -110,6 +109,7 @@ bool EarlierRelinks::migrate(PersonalChanged& event, const PersonalData& data) {
       set_origin(after, at, {.guessed_at = data.revision() + 1});
     }
   }
+  event.what = PlaylistFollowed{std::move(after)};
   return true;
 }
 

@@ -52,6 +52,8 @@ struct EntryWriter {
   const PersonalChanged& event;
   const LibraryItems& items;
   const PersonalData& data = items.view().personal();
+  /// The items whose marks the change overwrites.
+  std::vector<ItemId> changed = items_marked_by(event);
 
   HistoryEntry operator()(const AddFavourite& command) const {
     return marks_now(command.item).favourite_at_ms == 0 ? of_marks(HistoryKind::favourite)
@@ -111,16 +113,15 @@ struct EntryWriter {
 
   HistoryEntry operator()(const UndoChange& command) const {
     const auto& undone = data.history().find(command.change)->step;
-    const auto& stored = event.change;
-    const auto* queue = stored.as<SaveQueue>();
+    const auto* queue = event.as<SaveQueue>();
     auto entry = queue != nullptr ? of_queue(*queue) : of_marks(undone.kind, undone.item);
     entry.step.is_undo = true;
     entry.step.others = undone.others;
-    return queue != nullptr || !event.replaced.empty() ? entry : HistoryEntry{};
+    return event.is<NothingChanged>() ? HistoryEntry{} : entry;
   }
 
   HistoryEntry operator()(const SaveQueue& /*command*/) const {
-    const auto& queue = std::get<SaveQueue>(event.change.command);
+    const auto& queue = std::get<SaveQueue>(event.what);
     if (replaces_queue(data.queue(), queue)) {
       return of_queue(queue);
     }
@@ -177,18 +178,16 @@ struct EntryWriter {
         entry.step.position_ms = marks.position_ms;
       }
     };
-    std::ranges::for_each(event.replaced, note, &MarkedItem::item);
-    if (event.replaced.empty()) {
+    std::ranges::for_each(changed, note);
+    if (changed.empty()) {
       note(change.target());
     }
     // Save all files of a book, because its position may be in any of them by the time of an undo.
     if (kind <= HistoryKind::jump) {
       // An undo targets the book and not a file, so find the book through a file that it changes.
-      const auto part = std::ranges::find_if(event.replaced, [this](const MarkedItem& each) {
-        return book_of(items, each.item) != no_slot;
-      });
-      for (const auto file :
-           files_with(part != event.replaced.end() ? part->item : change.target())) {
+      const auto part = std::ranges::find_if(
+          changed, [this](const ItemId& id) { return book_of(items, id) != no_slot; });
+      for (const auto file : files_with(part != changed.end() ? *part : change.target())) {
         note(items.id(file));
       }
     }
@@ -437,8 +436,8 @@ void fit_into_history(PersonalChanged& event, const PersonalHistory& history) {
   }
 }
 
-Result<void> write_undo(const UndoChange& undo, PersonalChanged& event, ChangeOrder& order,
-                        const LibraryItems& items) {
+Result<PersonalEvent> undo_event(const UndoChange& undo, ChangeOrder& order,
+                                 const LibraryItems& items) {
   const auto& data = items.view().personal();
   const auto* entry = data.history().find(undo.change);
   if (entry == nullptr || !shown_step(items, *entry)) {
@@ -446,19 +445,18 @@ Result<void> write_undo(const UndoChange& undo, PersonalChanged& event, ChangeOr
   }
   if (const auto& queue = entry->queue; entry->step.kind == HistoryKind::queue &&
                                         order.claim(MarkAspect::position, view_id(View::queue))) {
-    const SaveQueue former{queue.items, queue.index, queue.position_ms, queue.changed_by,
-                           queue.list};
-    event.change = {former, event.change.id};
+    return PersonalEvent(
+        SaveQueue{queue.items, queue.index, queue.position_ms, queue.changed_by, queue.list});
   }
+  std::vector<MarkedItem> changed;
   for (const auto& former : entry->marks) {
     const auto ref = items.find(former.item);
     const auto marks = ref ? items.marks(*ref) : data.marks_of(former.item);
     if (marks != former.marks && (ref || items.find_missing(former.item))) {
-      event.replaced.push_back(
-          {former.item, marks_put_back(marks, former, entry->step.kind, order)});
+      changed.push_back({former.item, marks_put_back(marks, former, entry->step.kind, order)});
     }
   }
-  return {};
+  return event_for_marks(std::move(changed));
 }
 
 SaveQueue with_its_list(SaveQueue queue, const LibraryItems& items) {

@@ -18,10 +18,10 @@ namespace hearth::home {
 /// release still replays the history that the user saw, and has perhaps cleared.
 void fit_into_history(PersonalChanged& event, const PersonalHistory& history);
 
-/// Fills `event` with what the undone change overwrote: the queue, or visible items' marks (such as
-/// rating and position). Fails with `not_found` if the history no longer shows that change.
-[[nodiscard]] Result<void> write_undo(const UndoChange& undo, PersonalChanged& event,
-                                      ChangeOrder& order, const LibraryItems& items);
+/// Returns the event that puts back what a change overwrote: the queue, or visible items' marks
+/// (such as rating and position). Fails with `not_found` if the history no longer shows the change.
+[[nodiscard]] Result<PersonalEvent> undo_event(const UndoChange& undo, ChangeOrder& order,
+                                               const LibraryItems& items);
 
 /// Returns `queue` with `list` set to the album, playlist or other container that it was started
 /// from, or to zero. A mere edit of the stored queue inherits that queue's `list`.

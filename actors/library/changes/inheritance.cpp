@@ -49,8 +49,8 @@ void pass_stamps(const PersonalData& data, const ItemId& from, const ItemId& to,
 
 PersonalChanged passing_of_marks(const AccountId& account, Succession succession,
                                  const PersonalData& data) {
-  PersonalChanged event{.account = account, .change = neutral_change()};
-  event.replaced.push_back({succession.former, {}});
+  PersonalChanged event{account};
+  std::vector<MarkedItem> changed{{succession.former, {}}};
   succession.marks = data.marks_of(succession.former);
   succession.heirs.resize(std::min(succession.heirs.size(), playlist_items_max - 1));
   for (auto& heir : succession.heirs) {
@@ -59,14 +59,14 @@ PersonalChanged passing_of_marks(const AccountId& account, Succession succession
                                    stamped_at_ms(data, MarkAspect::favourite, succession.former));
     pass_stamps(data, succession.former, heir.id, event);
     // The items with personal data are limited in number. One new file reuses the old one's quota.
-    const auto added = event.replaced.size() - 1;
+    const auto added = changed.size() - 1;
     if (const auto marks = marks_after(succession, heir);
         marks != PersonalMarks{} &&
         (added == 0 || data.marks().size() + added <= personal_items_max)) {
-      event.replaced.push_back({heir.id, marks});
+      changed.push_back({heir.id, marks});
     }
   }
-  event.succession = std::move(succession);
+  event.what = MarksReplaced{std::move(changed), std::move(succession)};
   return event;
 }
 
@@ -124,11 +124,11 @@ PersonalMarks divide_marks(const Succession& succession, const Heir& heir, const
 
 PersonalChanged return_of_marks(const AccountId& account, const Succession& succession,
                                 const PersonalData& data) {
-  PersonalChanged event{
-      .account = account, .change = neutral_change(), .succession = {succession.former}};
+  PersonalChanged event{account};
+  std::vector<MarkedItem> changed;
   auto returned = succession.marks;
   for (const auto& heir : succession.heirs) {
-    event.replaced.push_back({heir.id, divide_marks(succession, heir, data, returned)});
+    changed.push_back({heir.id, divide_marks(succession, heir, data, returned)});
     pass_stamps(data, heir.id, succession.former, event);
   }
   // A file that is back on disk may have been played before the scan ended, so keep those plays.
@@ -136,7 +136,8 @@ PersonalChanged return_of_marks(const AccountId& account, const Succession& succ
   merge_marks(marks, returned,
               succession.adds_plays ? std::uint64_t{marks.play_count} + returned.play_count
                                     : std::max(marks.play_count, returned.play_count));
-  event.replaced.push_back({succession.former, marks});
+  changed.push_back({succession.former, marks});
+  event.what = MarksReplaced{std::move(changed), {succession.former}};
   return event;
 }
 
@@ -180,8 +181,8 @@ void edit_playlists(const AccountId& account, PersonalLog& log, const auto& edit
     const std::optional<Playlist> after = edited(before);
     if (after &&
         (after->items.size() <= before.items.size() ||
-         data.check(PersonalChange{ReplaceEntries{before.id, after->items}, {before.id.bytes}}))) {
-      log.add({.account = account, .change = neutral_change(), .followed = *after});
+         data.check({.what = ReplaceEntries{before.id, after->items}, .id = {before.id.bytes}}))) {
+      log.add({.account = account, .what = PlaylistFollowed{*after}});
     }
   }
 }
@@ -268,26 +269,27 @@ PersonalMarks marks_for_heir(PersonalMarks marks, const Succession& succession, 
 
 void pass_to_heirs(const LibraryView& view, const Successions& successions, PersonalLog& log) {
   const auto& account = view.account();
-  PersonalChanged relinks{.account = account, .change = neutral_change()};
+  ItemsRelinked relinked;
   for (const auto& [former, succession] : successions) {
     auto event = passing_of_marks(account, succession, log.of(account));
-    event.succession.revision = log.of(account).revision() + 1;
+    auto& recorded = std::get<MarksReplaced>(event.what).succession;
+    recorded.revision = log.of(account).revision() + 1;
     if (const auto& described = view.known()->at(view.known()->find(former));
         described.is_media() && described.folder == TextId::empty) {
-      event.succession = {};  // An imported item has no file that could return, so keep no undo.
+      recorded = {};  // An imported item has no file that could return, so keep no undo.
     }
     log.add(event);
     const auto is_awaited = [&view](const Heir& heir) {
       return view.store().find(heir.id) == no_slot;
     };
-    relinks.relinks.push_back({former, std::ranges::min(succession.heirs, {}, is_awaited).id,
-                               kind_of_relink(succession)});
+    relinked.relinks.push_back({former, std::ranges::min(succession.heirs, {}, is_awaited).id,
+                                kind_of_relink(succession)});
   }
   if (!successions.empty()) {
     edit_playlists(account, log, [&](const Playlist& each) {
       return with_reshaped_entries(each, successions, log.of(account).revision());
     });
-    log.add(relinks);
+    log.add({.account = account, .what = std::move(relinked)});
   }
 }
 
@@ -313,7 +315,7 @@ std::vector<ItemId> take_back(const AccountId& account, const std::set<ItemId>& 
     }
     for (const auto& [revision, each] : undone | ranges::views::reverse) {
       const auto event = return_of_marks(account, each, data);
-      std::ranges::transform(event.replaced, std::back_inserter(changed), &MarkedItem::item);
+      std::ranges::copy(items_marked_by(event), std::back_inserter(changed));
       log.add(event);
     }
     for (const auto& [revision, each] : undone) {

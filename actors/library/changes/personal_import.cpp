@@ -34,25 +34,26 @@ struct ImportedPart {
   const LibraryView& view = items.view();
   std::int64_t now_ms = caller.now.time_since_epoch().count();
 
-  [[nodiscard]] PersonalChanged record_of(PersonalCommand command, std::int64_t at_ms = 0) const {
-    return {caller.account, at_ms != 0 ? at_ms : now_ms, {std::move(command), change_id}};
+  [[nodiscard]] PersonalChanged record_of(PersonalEvent event, std::int64_t at_ms) const {
+    return {caller.account, at_ms, std::move(event), change_id};
   }
 };
 
 std::optional<PersonalChanged> lacking_marks(const ImportMarks& wanted, std::int64_t at_ms,
                                              const ImportedPart& part) {
-  // A log record needs a command, so the imported ratings and plays travel with a no-op one.
-  auto event = part.record_of(RemoveFavourite{}, at_ms);
+  at_ms = at_ms != 0 ? at_ms : part.now_ms;
+  MarksImported lacking;
   for (std::size_t i = 0; i < part.ids.size(); ++i) {
     const auto& item = wanted.described[i];
     const auto* playlist = item.collection == Collection::playlist
                                ? playlist_like(item.title, item.added_at_ms, part.view)
                                : nullptr;
     if (const auto id = playlist != nullptr ? playlist->id : part.ids[i]; !id.is_zero()) {
-      add_lacking_marks(id, item.context.marks, part.items, event);
+      add_lacking_marks(id, item.context.marks, at_ms, part.items, lacking.marks);
     }
   }
-  return event.imported.empty() ? std::nullopt : std::optional(std::move(event));
+  return lacking.marks.empty() ? std::nullopt
+                               : std::optional(part.record_of(std::move(lacking), at_ms));
 }
 
 /// A smart or shared playlist counts as the user's own, and not as a copy from another program.
@@ -100,7 +101,7 @@ std::optional<PersonalChanged> lacking_entries(const ImportPlaylist& wanted,
       origin_of(part.view, *playlist) == origin) {
     command.origin = origin;  // Flags the append as part of the import, not as the user's edit.
   }
-  return part.record_of(std::move(command));
+  return part.record_of(std::move(command), part.now_ms);
 }
 
 /// Builds the record for one chunk of an imported queue. Nullopt if the stored queue is to stay.
@@ -117,10 +118,8 @@ std::optional<PersonalChanged> lacking_queue(const ImportQueue& wanted, const Im
   command.items.insert(command.items.end(), part.ids.begin(), part.ids.end());
   command.index = std::min(wanted.index, static_cast<std::uint32_t>(command.items.size() - 1));
   command.position_ms = wanted.position_ms;
-  auto event = part.record_of(std::move(command));
   // Keep the export's time even if zero: an equal time identifies the next chunk of this queue.
-  event.at_ms = wanted.changed_at_ms;
-  return event;
+  return part.record_of(std::move(command), wanted.changed_at_ms);
 }
 
 std::optional<PersonalChanged> import_event(const PersonalChange& wanted,
@@ -368,9 +367,8 @@ void PersonalLibrary::drop_copies_of_files(const LibraryCaller& caller, const Pe
     }
   }
   for (const auto& id : copies) {
-    add_to_log({caller.account,
-                caller.now.time_since_epoch().count(),
-                {DeletePlaylist{id}, ChangeId{id.bytes}}},
+    add_to_log({caller.account, caller.now.time_since_epoch().count(), DeletePlaylist{id},
+                ChangeId{id.bytes}},
                items, step);
   }
   write(step);
@@ -425,9 +423,8 @@ Result<ItemsPage> PersonalLibrary::import_nfo_marks(const ImportNfoMarks& wanted
   const auto view = view_for(caller, step.catalogue);
   const auto items = step.index.items(view);
   const auto& store = items.store();
-  const PersonalChanged empty{caller.account, caller.now.time_since_epoch().count(),
-                              neutral_change(id)};
-  std::vector<PersonalChanged> events{empty};
+  const auto now_ms = caller.now.time_since_epoch().count();
+  std::vector<MarksImported> events(1);
   ItemsPage page;
   for (Slot slot = 0; slot < store.slot_count(); ++slot) {
     if (store.at(slot).kind != ItemKind::video || !items.index().has({Ref::Table::entries, slot})) {
@@ -439,23 +436,21 @@ Result<ItemsPage> PersonalLibrary::import_nfo_marks(const ImportNfoMarks& wanted
       continue;
     }
     ++page.total;
-    if (events.back().imported.size() == imported_items_max) {
-      events.push_back(empty);
+    if (events.back().marks.size() == imported_items_max) {
+      events.emplace_back();
     }
     // A time in the future would outrank every position that is saved until then.
-    const auto played_at_ms = stated.played_at_ms <= empty.at_ms ? stated.played_at_ms : 0;
+    const auto played_at_ms = stated.played_at_ms <= now_ms ? stated.played_at_ms : 0;
     add_lacking_marks(store.at(slot).id,
-                      {stated.is_favourite ? empty.at_ms : 0, stated.play_count, played_at_ms,
+                      {stated.is_favourite ? now_ms : 0, stated.play_count, played_at_ms,
                        stated.position_ms, stated.rating, stated.rating != 0},
-                      items, events.back());
+                      now_ms, items, events.back().marks);
   }
   const bool changes_nothing = wanted.is_preview || view.personal().has_applied(id);
-  for (auto& event : events) {
-    event.stamps.push_back(applied_stamp(id, empty.at_ms));
-    if (const auto recorded =
-            changes_nothing || event.imported.empty() ? Result<void>() : record(event, items, step);
-        !recorded) {
-      return recorded.error();
+  for (const auto& event : events) {
+    if (!changes_nothing && !event.marks.empty()) {
+      HEARTH_TRY(
+          record({caller.account, now_ms, event, id, 0, {applied_stamp(id, now_ms)}}, items, step));
     }
   }
   return page;

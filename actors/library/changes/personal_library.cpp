@@ -95,10 +95,8 @@ std::vector<Slot> described_by(const PersonalChanged& event, const CatalogueStor
       slots.insert(missing.find(id));
     }
   };
-  if (const auto& change = event.change; !change.is<SaveQueue>()) {
-    std::ranges::for_each(change.entries(), add);
-  }
-  std::ranges::for_each(event.imported, add, &MarkedItem::item);
+  std::ranges::for_each(entries_of(event), add);
+  std::ranges::for_each(items_marked_by(event), add);
   return {slots.begin(), slots.end()};
 }
 
@@ -108,7 +106,7 @@ std::vector<PersonalChanged> records_of(const PersonalChanged& event) {
   std::vector records{event};
   if (!event.noted.step.id.is_zero() && !event.forgotten.empty()) {
     records.insert(records.begin(), {.account = event.account,
-                                     .change = neutral_change(),
+                                     .what = HistoryForgotten{},
                                      .forgotten = std::exchange(records.back().forgotten, {})});
   }
   return records;
@@ -184,11 +182,12 @@ Result<ItemsPage> PersonalLibrary::change(const PersonalChange& wanted, const Li
   if (auto made = make_change(wanted, caller, step); !made) {
     return made;
   }
-  PersonalChanged event{.account = caller.account, .change = neutral_change()};
+  ItemsRelinked relinked;
   for (const auto& [former, succession] : moved) {
-    event.relinks.push_back({former, succession.heirs.front().id, kind_of_relink(succession)});
+    relinked.relinks.push_back({former, succession.heirs.front().id, kind_of_relink(succession)});
   }
-  add_to_log(event, step.index.items(view), step);
+  add_to_log({.account = caller.account, .what = std::move(relinked)}, step.index.items(view),
+             step);
   write(step);
   return step.index.show({subject_of(wanted)}, view);
 }
@@ -245,13 +244,13 @@ Result<ItemsPage> PersonalLibrary::make_change(const PersonalChange& wanted,
       return step.index.show({subject_of(wanted)}, view);
     }
     const auto& event = decision->event;
-    const auto renamed_rules = rules_after_rename(wanted, caller.family, items);
+    const auto renamed_rules = rules_after_rename(event, caller.family, items);
     HEARTH_TRY(record(event, items, step));
-    for (const auto& [account, edit] : renamed_rules) {
-      static_cast<void>(record({account, event.at_ms, edit}, items, step));
+    for (const auto& edit : renamed_rules) {
+      static_cast<void>(record(edit, items, step));
     }
-    for (const auto& other : positions_in_other_versions(event.change, items)) {
-      static_cast<void>(record({event.account, event.at_ms, other}, items, step));
+    for (const auto& other : positions_in_other_versions(event, items)) {
+      static_cast<void>(record(other, items, step));
     }
     for (const auto& further : {decision->unhiding, queue_after_undo(wanted, items)}) {
       if (further) {
@@ -297,15 +296,9 @@ Result<void> PersonalLibrary::record(const PersonalChanged& event, const Library
 
 void PersonalLibrary::add_to_log(const PersonalChanged& event, const LibraryItems& items,
                                  const PersonalStep& step) {
-  const auto& change = event.change;
   const auto& before = log_.of(event.account);
-  std::vector<ItemId> marked;
-  for (const auto& each : event.replaced.empty() ? event.imported : event.replaced) {
-    marked.push_back(each.item);
-  }
-  if (change.is_mark() && !change.target().is_zero()) {
-    marked.push_back(change.target());
-  }
+  const auto marked = items_marked_by(event);
+  const auto playlist = playlist_of(event);
   // Cached lists refer to a playlist by position, which any change of playlists may shift.
   const auto is_playlist = [&items](const ItemId& id) {
     return items.find(id).value_or(Ref::root()).table() == Ref::Table::playlists;
@@ -313,11 +306,11 @@ void PersonalLibrary::add_to_log(const PersonalChanged& event, const LibraryItem
   const auto is_marked = [&before](const auto& each) {
     return before.marks().contains(each.first);
   };
-  const bool moves_marked_playlist = std::ranges::any_of(marked, is_playlist) ||
-                                     (!change.is_mark() && !change.is<SaveQueue>() &&
-                                      std::ranges::any_of(before.playlists(), is_marked));
-  if (const auto edited = before.playlists().find(change.target());
-      edited != before.playlists().end() && change.is<ReplaceEntries, DeletePlaylist>()) {
+  const bool moves_marked_playlist =
+      std::ranges::any_of(marked, is_playlist) ||
+      (!playlist.is_zero() && std::ranges::any_of(before.playlists(), is_marked));
+  if (const auto edited = before.playlists().find(playlist);
+      edited != before.playlists().end() && event.is<ReplaceEntries, DeletePlaylist>()) {
     relinker_.release(edited->second.items);
   }
   const auto cleared_at_ms = history_cleared_at(before);
@@ -330,9 +323,10 @@ void PersonalLibrary::add_to_log(const PersonalChanged& event, const LibraryItem
     }
   }
   relinker_.watch(event.account, marked, items.store());
-  if (!change.is<SaveQueue>()) {
-    relinker_.watch(event.account, change.entries(), items.store());
-    undescribed_.insert(undescribed_.end(), change.entries().begin(), change.entries().end());
+  if (!event.is<SaveQueue>()) {
+    const auto& entries = entries_of(event);
+    relinker_.watch(event.account, entries, items.store());
+    undescribed_.insert(undescribed_.end(), entries.begin(), entries.end());
     WorkBudget budget;
     describe_listed(step, budget);
   }
@@ -350,7 +344,7 @@ bool PersonalLibrary::erase(const AccountId& account, const PersonalStep& step) 
   }
   // Erase even if the data is empty, because what the user deleted is still in the log's records.
   const bool had_data = !log_.of(account).is_empty();
-  log_.add({.account = account, .change = neutral_change(), .erases = true});
+  log_.add({.account = account, .what = AccountErased{}});
   step.index.forget_personal(account);
   forget_unreferenced(step);
   write(step);
@@ -420,7 +414,7 @@ bool PersonalLibrary::follow_playlist_files(const PersonalStep& step, WorkBudget
     if (const auto replaced = before.find(playlist.id); replaced != before.end()) {
       relinker_.release(replaced->second.items);
     }
-    log_.add({.account = playlist_files_account, .change = neutral_change(), .followed = playlist});
+    log_.add({.account = playlist_files_account, .what = PlaylistFollowed{playlist}});
     for (auto& entry : unknown) {
       tracker_.known().put(std::move(entry));
     }

@@ -349,8 +349,7 @@ void Relinker::relink(const AccountId& account, Relinking relinking, const Relin
   const auto view = view_of(account, LibraryScope::all(), step);
   pass_to_heirs(view, successions, step.log);
   if (!relinking.renamed.empty()) {
-    step.log.add(
-        {.account = account, .change = neutral_change(), .relinks = std::move(relinking.renamed)});
+    step.log.add({.account = account, .what = ItemsRelinked{std::move(relinking.renamed)}});
   }
   watch(account, ids, step.catalogue.store());
   step.index.touch_personal(view, ids);

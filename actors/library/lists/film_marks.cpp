@@ -101,32 +101,47 @@ PersonalMarks marks_for_holder(PersonalMarks marks, const MarkHolder& holder) {
   return marks;
 }
 
-/// Turns a relative change, such as "count a play", into absolute values to copy to other ids.
-/// `event.replaced` gets the result of applying it to `before`, and `event.change` becomes a no-op.
-void state_as_marks(PersonalChanged& event, const PersonalMarks& before) {
-  const auto& change = event.change;
-  const auto id = change.target();
-  PersonalData data(PersonalAccount{.marks = {{id, before}}});
-  data.apply(change, event.at_ms);
-  event.replaced = {{id, data.marks_of(id)}};
-  event.change = neutral_change(change.id);
+std::vector<MarkHolder> holders_of(const LibraryItems& items, const ItemId& id) {
+  const auto ref = items.find(id);
+  return ref ? holders_with(items, *ref) : std::vector<MarkHolder>();
 }
 
-/// If `event` unfavourites a photo, makes it unfavourite the shot's other files (such as RAW) too.
-void unfavourite_shot(PersonalChanged& event, const LibraryItems& items) {
-  const auto photo = items.store().find(event.change.target());
-  if (!event.change.is<RemoveFavourite>() || photo == no_slot) {
-    return;
+/// Returns the marks that the other files of a photo's shot (such as RAW) have without their
+/// favourite. Files that are no favourite are left out.
+std::vector<MarkedItem> unfavoured_shot(const ItemId& id, const LibraryItems& items) {
+  std::vector<MarkedItem> changed;
+  const auto photo = items.store().find(id);
+  if (photo == no_slot) {
+    return changed;
   }
   for (const auto other : PhotoShots(items.store()).others(items.store().at(photo))) {
     if (auto marks = items.marks({Ref::Table::entries, other});
         std::exchange(marks.favourite_at_ms, 0) != 0) {
-      if (event.replaced.empty()) {
-        state_as_marks(event, items.marks({Ref::Table::entries, photo}));
-      }
-      event.replaced.push_back({items.store().at(other).id, marks});
+      changed.push_back({items.store().at(other).id, marks});
     }
   }
+  return changed;
+}
+
+/// Returns the marks that `event` leads to, if they are to be copied to other ids. A relative
+/// change, such as "count a play", becomes absolute values for that.
+std::vector<MarkedItem> marks_to_spread(const PersonalChanged& event, const LibraryItems& items) {
+  if (const auto* replaced = event.as<MarksReplaced>()) {
+    return replaced->marks;
+  }
+  // A resume position is not copied to a film's other files: it changes often, and the latest wins.
+  if (!event.is<AddFavourite, RemoveFavourite, CountPlay>()) {
+    return {};
+  }
+  const auto id = items_marked_by(event).front();
+  auto changed =
+      event.is<RemoveFavourite>() ? unfavoured_shot(id, items) : std::vector<MarkedItem>();
+  if (!changed.empty() || !holders_of(items, id).empty()) {
+    PersonalData data(PersonalAccount{.marks = {{id, items.marks(items.find(id).value())}}});
+    data.apply(event);
+    changed.insert(changed.begin(), {id, data.marks_of(id)});
+  }
+  return changed;
 }
 
 }  // namespace
@@ -172,20 +187,9 @@ Ref listed_for_marks(const LibraryItems& items, Ref ref) {
 }
 
 void spread_marks(PersonalChanged& event, const LibraryItems& items) {
-  const auto holders_of = [&items](const ItemId& id) {
-    const auto ref = id.is_zero() ? std::nullopt : items.find(id);
-    return ref ? holders_with(items, *ref) : std::vector<MarkHolder>();
-  };
-  unfavourite_shot(event, items);
-  // A resume position is not copied to a film's other files: it changes often, and the latest wins.
-  if (const auto& change = event.change; event.replaced.empty() &&
-                                         change.is<AddFavourite, RemoveFavourite, CountPlay>() &&
-                                         !holders_of(change.target()).empty()) {
-    state_as_marks(event, items.marks(items.find(change.target()).value()));
-  }
   std::map<ItemId, PersonalMarks> spread;
-  for (auto [id, marks] : event.replaced) {
-    const auto holders = holders_of(id);
+  for (auto [id, marks] : marks_to_spread(event, items)) {
+    const auto holders = holders_of(items, id);
     spread[id] = marks;
     if (!holders.empty() && marks.position_ms != 0) {
       marks.position_ms += std::ranges::find(holders, id, &MarkHolder::id)->start_ms;
@@ -194,9 +198,12 @@ void spread_marks(PersonalChanged& event, const LibraryItems& items) {
       spread[holder.id] = marks_for_holder(marks, holder);
     }
   }
-  event.replaced.clear();
+  MarksReplaced replaced;
   for (const auto& [id, marks] : spread) {
-    event.replaced.push_back({id, marks});
+    replaced.marks.push_back({id, marks});
+  }
+  if (!spread.empty()) {
+    event.what = std::move(replaced);
   }
 }
 

@@ -2,7 +2,6 @@
 
 #include "messages/base/limits.hpp"
 #include "messages/home/personal_changed.hpp"
-#include "messages/home/personal_commands.hpp"
 
 #include <algorithm>
 #include <set>
@@ -34,6 +33,16 @@ std::size_t stored_personal_bytes(const PersonalData& data, const CatalogueStore
   return bytes + description_bytes(known, imported);
 }
 
+std::size_t bytes_of_new_marks(const std::vector<MarkedItem>& changed, const PersonalData& data) {
+  std::set<ItemId> added;
+  for (const auto& [item, marks] : changed) {
+    if (marks != PersonalMarks{} && !data.marks().contains(item)) {
+      added.insert(item);
+    }
+  }
+  return added.size() * budget_mark_bytes;
+}
+
 }  // namespace
 
 Result<PersonalBudget::Count> PersonalBudget::charge(const AccountId& account, std::size_t bytes,
@@ -62,28 +71,30 @@ void PersonalBudget::recount(const AccountId& account, const PersonalData& data,
 }
 
 std::size_t added_bytes(const PersonalChanged& event, const PersonalData& data) {
-  const auto& change = event.change;
-  std::set<ItemId> marked;
-  for (const auto& [item, marks] : event.replaced.empty() ? event.imported : event.replaced) {
-    if (marks != PersonalMarks{}) {
-      marked.insert(item);
-    }
-  }
-  if (change.is_mark() && !change.is<RemoveFavourite>()) {
-    marked.insert(change.target());
-  }
-  std::erase_if(marked, [&data](const ItemId& id) { return data.marks().contains(id); });
-  auto bytes = marked.size() * budget_mark_bytes;
-  if (const auto* edit = change.edit()) {
-    bytes += edit->comment.value_or("").size() + edit->rules.value_or("").size();
-  }
-  auto entries = change.is<SaveQueue>() ? 0 : change.entries().size();
-  if (const auto before = data.playlists().find(change.target());
-      change.is<ReplaceEntries>() && before != data.playlists().end()) {
-    entries -= std::min(entries, before->second.items.size());
-  }
-  return bytes + (change.is<CreatePlaylist>() ? budget_playlist_bytes : 0) +
-         entries * budget_entry_bytes;
+  const auto of_playlist = [&](std::size_t replaced_entries) {
+    const auto edit = edit_of(event);
+    const auto entries = entries_of(event).size();
+    return edit.comment.value_or("").size() + edit.rules.value_or("").size() +
+           (entries - std::min(entries, replaced_entries)) * budget_entry_bytes;
+  };
+  const Overloaded bytes{
+      [&](const OneOf<AddFavourite, CountPlay, SetPosition> auto& mark) {
+        return data.marks().contains(mark.item) ? 0 : budget_mark_bytes;
+      },
+      [&](const OneOf<MarksReplaced, MarksImported> auto& each) {
+        return bytes_of_new_marks(each.marks, data);
+      },
+      [&](const CreatePlaylist&) { return budget_playlist_bytes + of_playlist(0); },
+      [&](const OneOf<EditPlaylist, AppendEntries> auto&) { return of_playlist(0); },
+      [&](const ReplaceEntries& command) {
+        const auto before = data.playlists().find(command.playlist);
+        return of_playlist(before == data.playlists().end() ? 0 : before->second.items.size());
+      },
+      [](const OneOf<NothingChanged, RemoveFavourite, DeletePlaylist, SaveQueue, ItemsRelinked,
+                     LanguagesSet, PlaylistFollowed, HistoryForgotten, AccountErased> auto&) {
+        return std::size_t{0};
+      }};
+  return std::visit(bytes, event.what);
 }
 
 std::size_t description_bytes(const CatalogueStore& store, const std::vector<Slot>& slots) {

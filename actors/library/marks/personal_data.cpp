@@ -2,32 +2,34 @@
 
 #include "actors/library/marks/entry_origins.hpp"
 #include "actors/library/marks/personal_checks.hpp"
+#include "messages/base/invariant.hpp"
 #include "messages/base/names.hpp"
 #include "messages/home/personal_changed.hpp"
-#include "messages/home/personal_commands.hpp"
-#include "messages/home/views.hpp"
-#include "messages/seal/digest.hpp"
 
 #include <range/v3/range/conversion.hpp>
 #include <range/v3/view/map.hpp>
 
 #include <algorithm>
-#include <string_view>
 #include <utility>
 
 namespace hearth::home {
 
 namespace {
 
-bool replaces(const PersonalChanged& event) {
-  return !event.replaced.empty() || event.languages || !event.forgotten.empty();
+/// Whether `event` is a caller's command as it is, or one that had no effect.
+bool is_command(const PersonalChanged& event) {
+  return event.is<NothingChanged>() ||
+         std::visit([]<class Event>(const Event&) { return LoggedCommand<Event>; }, event.what);
 }
 
-Error too_many_marks() {
-  return {ErrorCode::value_invalid, "an account marks at most 250000 items of a home"};
+Error too_many_entries() {
+  return {ErrorCode::value_invalid, "a list holds at most 10000 items: give fewer"};
 }
 
 Result<void> check_queue(const SaveQueue& queue) {
+  if (queue.items.size() > playlist_items_max) {
+    return too_many_entries();
+  }
   if (auto named = queue.app.empty() ? Result<void>() : check_new_name(queue.app); !named) {
     return named;
   }
@@ -60,19 +62,6 @@ void merge_marks(PersonalMarks& marks, const PersonalMarks& other, std::uint64_t
   }
   marks.is_hidden = marks.is_hidden || other.is_hidden;
   marks.play_count = static_cast<std::uint32_t>(std::min<std::uint64_t>(play_count, UINT32_MAX));
-}
-
-ItemId subject_of(const PersonalChange& change) {
-  if (change.is<CreatePlaylist>()) {
-    constexpr std::string_view purpose = "hearth playlist 1";
-    Bytes input(purpose.size() + ChangeId::size);
-    std::ranges::copy(change.id.bytes, std::ranges::copy(purpose, input.begin()).out);
-    return seal::digest_as<ItemId>(input);
-  }
-  if (change.is<SetLanguages>()) {
-    return view_id(View::films);
-  }
-  return change.is<SaveQueue>() ? view_id(View::queue) : change.target();
 }
 
 PersonalData::PersonalData(PersonalAccount stored)
@@ -118,48 +107,48 @@ bool PersonalData::has_applied(const ChangeId& id) const {
          stamps_.find(MarkAspect::play, ItemId{id.bytes}) != nullptr;
 }
 
-Result<void> PersonalData::check(const PersonalChange& change) const {
-  if (change.id.is_zero()) {
+Result<void> PersonalData::check(const PersonalChanged& event) const {
+  if (event.id.is_zero() && is_command(event)) {
     return Error{ErrorCode::value_invalid, "the change has no id"};
   }
-  if (change.entries().size() > playlist_items_max) {
-    return Error{ErrorCode::value_invalid, "a list holds at most 10000 items: give fewer"};
-  }
-  const Overloaded check_command{
-      [&](const MarkCommand auto& mark) -> Result<void> {
-        const bool has_room = marks_.size() < personal_items_max || marks_.contains(mark.item);
-        return has_room ? Result<void>() : too_many_marks();
-      },
+  const Overloaded check_event{
+      [&](const LoggedMark auto& mark) { return check_marks({{mark.item}}); },
+      [&](const OneOf<MarksReplaced, MarksImported> auto& each) { return check_marks(each.marks); },
       [&](const OneOf<CreatePlaylist, EditPlaylist> auto& command) {
         const auto named = check_new_name(command.name);
-        return named ? check_playlist(change) : named;
+        return named ? check_playlist(event) : named;
       },
       [&](const OneOf<ReplaceEntries, AppendEntries, DeletePlaylist> auto&) {
-        return check_playlist(change);
+        return check_playlist(event);
       },
       [](const SaveQueue& queue) { return check_queue(queue); },
-      [](const ForgetHistory&) { return Result<void>(); },
-      [](const SetLanguages& command) { return check_languages(command.languages); },
-      [](const ImportCommand auto&) -> Result<void> {
-        return Error{ErrorCode::value_invalid, "an import is not stored as such"};
-      }};
-  return std::visit(check_command, change.command);
+      [](const OneOf<NothingChanged, ItemsRelinked, LanguagesSet, PlaylistFollowed,
+                     HistoryForgotten, AccountErased> auto&) { return Result<void>(); }};
+  return std::visit(check_event, event.what);
 }
 
-Result<void> PersonalData::check(const PersonalChanged& event) const {
-  const auto added =
-      std::ranges::count_if(event.replaced.empty() ? event.imported : event.replaced,
-                            [this](const MarkedItem& each) { return !marks_.contains(each.item); });
-  if (marks_.size() + static_cast<std::size_t>(added) > personal_items_max) {
-    return too_many_marks();
+Result<void> PersonalData::check_marks(const std::vector<MarkedItem>& changed) const {
+  // A film's other versions and deleted episodes count too. A longer record could not be read.
+  if (changed.size() > playlist_items_max) {
+    return Error{ErrorCode::value_invalid,
+                 "one change marks at most 10000 files: mark the folders or seasons in it instead"};
   }
-  return event.imported.empty() && !replaces(event) ? check(event.change) : Result<void>();
+  const auto added = std::ranges::count_if(
+      changed, [this](const MarkedItem& each) { return !marks_.contains(each.item); });
+  if (marks_.size() + static_cast<std::size_t>(added) > personal_items_max) {
+    return Error{ErrorCode::value_invalid, "an account marks at most 250000 items of a home"};
+  }
+  return {};
 }
 
-Result<void> PersonalData::check_playlist(const PersonalChange& change) const {
-  const auto subject = subject_of(change);
-  const bool creates = change.is<CreatePlaylist>();
-  const auto edit = change.edit() != nullptr ? *change.edit() : PlaylistEdit{};
+Result<void> PersonalData::check_playlist(const PersonalChanged& event) const {
+  const auto subject = playlist_of(event);
+  const bool creates = event.is<CreatePlaylist>();
+  const auto edit = edit_of(event);
+  auto own = entries_of(event).size();
+  if (own > playlist_items_max) {
+    return too_many_entries();
+  }
   if (creates && playlists_.size() >= playlists_max) {
     return Error{ErrorCode::value_invalid, "an account has at most 1000 playlists: delete one"};
   }
@@ -168,19 +157,18 @@ Result<void> PersonalData::check_playlist(const PersonalChange& change) const {
                  "your account has no playlist with this id; playlist files are edited on disk"};
   }
   const bool is_smart = creates ? edit.rules.has_value() : !playlists_.at(subject).rules.empty();
-  if (is_smart ? !change.entries().empty() : edit.rules.has_value()) {
+  if (is_smart ? own != 0 : edit.rules.has_value()) {
     return Error{ErrorCode::value_invalid,
                  "a playlist has either rules or entries of its own: create another one"};
   }
   if (auto checked = check_edit(edit); !checked) {
     return checked;
   }
-  auto own = change.entries().size();
   std::size_t others = 0;
   for (const auto& [id, playlist] : playlists_) {
     if (id != subject) {
       others += playlist.items.size();
-    } else if (change.is<AppendEntries>()) {
+    } else if (event.is<AppendEntries>()) {
       own += playlist.items.size();
     }
   }
@@ -198,24 +186,28 @@ void PersonalData::remember(const ChangeId& id) {
   recent_changes_.push_back(id);
 }
 
-/// Replay applies one logged command to the item, playlist or queue `subject`.
+/// Replay applies one event. `subject` is the playlist that a caller changes by it.
 struct PersonalData::Replay {
   PersonalData& data;
   ItemId subject;
   std::int64_t at_ms;
   bool is_late;
 
-  void operator()(const AddFavourite& /*command*/) const {
-    if (auto& since = data.marks_[subject].favourite_at_ms; since == 0) {
+  void operator()(const NothingChanged& /*event*/) const {}
+
+  void operator()(const AddFavourite& command) const {
+    if (auto& since = data.marks_[command.item].favourite_at_ms; since == 0) {
       since = std::max<std::int64_t>(at_ms, 1);
     }
   }
-  void operator()(const RemoveFavourite& /*command*/) const {
-    data.marks_[subject].favourite_at_ms = 0;
+  void operator()(const RemoveFavourite& command) const {
+    auto marks = data.marks_of(command.item);
+    marks.favourite_at_ms = 0;
+    store(command.item, marks);
   }
   /// A play that is reported late is counted, but does not overwrite a newer position or date.
   void operator()(const CountPlay& play) const {
-    auto& marks = data.marks_[subject];
+    auto& marks = data.marks_[play.item];
     ++marks.play_count;
     if (!is_late || at_ms >= marks.played_at_ms) {
       marks.position_ms = play.keeps_position ? marks.position_ms : 0;
@@ -223,9 +215,24 @@ struct PersonalData::Replay {
     }
   }
   void operator()(const SetPosition& place) const {
-    data.marks_[subject].position_ms = place.position_ms;
-    data.marks_[subject].played_at_ms = at_ms;
+    auto marks = data.marks_of(place.item);
+    marks.position_ms = place.position_ms;
+    marks.played_at_ms = at_ms;
+    store(place.item, marks);
   }
+  void operator()(const MarksReplaced& event) const {
+    for (const auto& [item, marks] : event.marks) {
+      store(item, marks);
+    }
+    data.successions_.put(event.succession);
+  }
+  void operator()(const MarksImported& event) const {
+    for (const auto& [item, marks] : event.marks) {
+      auto& own = data.marks_[item];
+      merge_marks(own, marks, std::max(own.play_count, marks.play_count));
+    }
+  }
+  void operator()(const ItemsRelinked& event) const { data.relink(event.relinks); }
 
   void operator()(const CreatePlaylist& command) const {
     const Playlist created{subject, trimmed_name(command.name), command.items, at_ms};
@@ -253,11 +260,26 @@ struct PersonalData::Replay {
   void operator()(const SaveQueue& queue) const {
     data.queue_ = {queue.items, queue.index, queue.position_ms, at_ms, queue.app, queue.list};
   }
+  void operator()(const PlaylistFollowed& event) const {
+    data.playlists_.erase(event.playlist.id);
+    if (!event.playlist.items.empty()) {
+      data.playlists_.emplace(event.playlist.id, event.playlist);
+    }
+  }
 
-  // Import commands are never logged. Their results, such as an item's new rating, are.
-  void operator()(const ImportCommand auto& /*command*/) const {}
-  void operator()(const OneOf<SetRating, SetWatched, SetUnwatched, RestoreProgress, HideSeries,
-                              UnhideSeries, UndoChange, ForgetHistory, SetLanguages> auto&) const {}
+  void operator()(const LanguagesSet& event) const { data.languages_ = event.languages; }
+  void operator()(const HistoryForgotten& /*event*/) const {}  // `apply` does that for any event.
+  void operator()(const AccountErased& /*event*/) const {
+    data = PersonalData(PersonalAccount{.revision = data.revision_, .has_all_origins = true});
+  }
+
+  void store(const ItemId& item, const PersonalMarks& marks) const {
+    if (marks == PersonalMarks{}) {
+      data.marks_.erase(item);
+    } else {
+      data.marks_[item] = marks;
+    }
+  }
 
   void store(Playlist edited, const PlaylistEdit& edit, bool is_dated = true) const {
     auto& stored = data.playlists_[subject];
@@ -271,64 +293,33 @@ struct PersonalData::Replay {
   }
 };
 
-void PersonalData::apply(const PersonalChange& change, std::int64_t at_ms) {
-  remember(change.id);
-  revision_ += change.is<SetPosition>() ? 0U : 1U;
-
-  const auto id = subject_of(change);
-  std::visit(Replay{*this, id, at_ms, change.made_at_ms != 0}, change.command);
-  if (const auto playlist = playlists_.find(id);
-      !change.is<SaveQueue, SetPosition>() &&
-      (playlist == playlists_.end() || playlist->second.rules.empty())) {
-    taste_revision_ = revision_;
-  }
-  if (change.is_mark() && marks_[id] == PersonalMarks{}) {
-    marks_.erase(id);
-  }
-}
-
 void PersonalData::apply(const PersonalChanged& event) {
-  if (event.erases) {
-    *this = PersonalData(PersonalAccount{.revision = revision_ + 1, .has_all_origins = true});
-    return;
-  }
   stamps_.add(event.stamps);
   history_.add(event.noted);
   if (!event.forgotten.empty()) {
     history_.forget(event.forgotten);
   }
-  if (!event.followed.id.is_zero()) {
-    ++revision_;
-    playlists_.erase(event.followed.id);
-    if (!event.followed.items.empty()) {
-      playlists_.emplace(event.followed.id, event.followed);
-    }
-    return;
+  // The id is kept to detect a retry. An import needs none, because repeating it adds nothing.
+  if (is_command(event) ||
+      (!event.id.is_zero() && event.is<MarksReplaced, LanguagesSet, HistoryForgotten>())) {
+    remember(event.id);
   }
-  if (event.imported.empty() && event.relinks.empty() && !replaces(event)) {
-    apply(event.change, event.at_ms);
-    return;
+  revision_ += event.is<SetPosition>() ? 0U : 1U;
+
+  const Replay replay{*this, playlist_of(event), event.at_ms, event.made_at_ms != 0};
+  std::visit(replay, event.what);
+  for (const auto& each : event.further) {
+    std::visit(replay, each);
   }
-  taste_revision_ = ++revision_;
-  // Keep the change's id to detect a retry. Events that the home itself makes have no id.
-  if (replaces(event) && !event.change.id.is_zero()) {
-    remember(event.change.id);
+
+  const auto playlist = playlists_.find(replay.subject);
+  const bool edits_rules = playlist != playlists_.end() && !playlist->second.rules.empty();
+  if (!edits_rules && !event.is<SaveQueue, SetPosition, PlaylistFollowed>()) {
+    taste_revision_ = revision_;
   }
-  if (event.languages) {
-    languages_ = *event.languages;
-  }
-  for (const auto& [item, marks] : event.replaced) {
-    if ((marks_[item] = marks) == PersonalMarks{}) {
-      marks_.erase(item);
-    }
-  }
-  for (const auto& [item, marks] : event.imported) {
-    merge_marks(marks_[item], marks, std::max(marks_[item].play_count, marks.play_count));
-  }
-  successions_.put(event.succession);
-  if (!event.relinks.empty()) {
-    relink(event.relinks);
-  }
+  HEARTH_SLOW_INVARIANT(std::ranges::all_of(playlists_, [](const auto& each) {
+    return each.second.origins.size() <= each.second.items.size();
+  }));
 }
 
 void PersonalData::relink(const std::vector<Relink>& relinks) {

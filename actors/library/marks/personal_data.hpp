@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/library/marks/change_stamps.hpp"
+#include "actors/library/marks/event_subjects.hpp"
 #include "actors/library/marks/personal_history.hpp"
 #include "actors/library/marks/succession_table.hpp"
 #include "messages/base/result.hpp"
@@ -21,11 +22,9 @@ class PersonalData {
 
   /// Detects a retry: whether `id` is among the remembered ids of recent changes and counted plays.
   [[nodiscard]] bool has_applied(const ChangeId& id) const;
-  /// Validates `change` and the limits. Fails with `item_unknown` (playlist) or `value_invalid`.
-  [[nodiscard]] Result<void> check(const PersonalChange& change) const;
+  /// Validates `event` and the limits. Fails with `item_unknown` (playlist) or `value_invalid`.
   [[nodiscard]] Result<void> check(const PersonalChanged& event) const;
-  /// Applies a command, dated `at_ms`, without validating it. Call `check` first.
-  void apply(const PersonalChange& change, std::int64_t at_ms);
+  /// Applies `event` without validating it. Call `check` first.
   void apply(const PersonalChanged& event);
   [[nodiscard]] bool is_empty() const;
   /// The sorted ids of the items that have a rating, position or the like, are in a playlist, or
@@ -51,7 +50,8 @@ class PersonalData {
  private:
   struct Replay;
 
-  [[nodiscard]] Result<void> check_playlist(const PersonalChange& change) const;
+  [[nodiscard]] Result<void> check_marks(const std::vector<MarkedItem>& changed) const;
+  [[nodiscard]] Result<void> check_playlist(const PersonalChanged& event) const;
   void remember(const ChangeId& id);
   void relink(const std::vector<Relink>& relinks);
 
@@ -67,10 +67,6 @@ class PersonalData {
   PersonalHistory history_;
   bool has_all_origins_ = true;
 };
-
-/// The item, playlist or queue that `change` is about. A new playlist's id is a hash, so that a
-/// caller cannot choose the id of something else.
-[[nodiscard]] ItemId subject_of(const PersonalChange& change);
 
 /// Merges the user data `other` of an item into `marks`. The earlier favourite date and the more
 /// recently saved position win, and a rating in `marks` is kept. The plays become `play_count`.

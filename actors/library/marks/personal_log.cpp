@@ -1,6 +1,7 @@
 #include "actors/library/marks/personal_log.hpp"
 
 #include "actors/library/names/stable_hash.hpp"
+#include "messages/base/invariant.hpp"
 #include "messages/base/little_endian.hpp"
 #include "messages/envelope/codec.hpp"
 #include "messages/home/personal_changed.hpp"
@@ -24,6 +25,12 @@ std::uint64_t stamp_after(std::uint64_t stamp, const storage::Append& append) {
     stamp = stable_hash(key, stable_hash(stamp, value ? storage::crc32c(*value) : 0));
   }
   return stamp;
+}
+
+/// Whether the next start can read `record`, and finds in it the kind of event that was applied.
+bool replays_as(BytesView record, const PersonalChanged& event) {
+  const auto read = decode_record(record);
+  return read && read.value().what.index() == event.what.index();
 }
 
 }  // namespace
@@ -68,14 +75,16 @@ const PersonalData& PersonalLog::of(const AccountId& account) const {
 void PersonalLog::add(const PersonalChanged& event) {
   accounts_[event.account].apply(event);
   ++sequence_;
-  holds_erased_ = holds_erased_ || event.erases;
-  bytes_since_snapshot_ += unwritten_.emplace_back(encode_record(event)).size();
+  holds_erased_ = holds_erased_ || event.is<AccountErased>();
+  const auto& record = unwritten_.emplace_back(encode_record(event));
+  bytes_since_snapshot_ += record.size();
+  HEARTH_SLOW_INVARIANT(replays_as(record, event));
 }
 
 storage::Append PersonalLog::take_append(std::vector<storage::Row> rows) {
   if (std::exchange(holds_migrated_, false)) {
     // A snapshot is written only with a record, so add one that changes nothing.
-    add({.change = neutral_change(), .replaced = {MarkedItem{}}});
+    add({.what = MarksReplaced{{MarkedItem{}}}});
     bytes_since_snapshot_ = personal_snapshot_after_bytes;
   }
   storage::Append append{stream, 0, std::exchange(unwritten_, {}), std::move(rows), {}, 0};

@@ -56,7 +56,7 @@ class FilmCardsTest : public ::testing::Test, public testing::StoredLibrary {
   }
   Item show(const ItemId& id) { return index.show({id}, view()).value().items.at(0); }
   /// Without `spreads`, it is stored as an earlier release did.
-  void mark(const PersonalChange& change, bool spreads = false) {
+  void mark(const PersonalEvent& change, bool spreads = false) {
     PersonalChanged event{{}, ++now_ms, change};
     if (spreads) {
       const auto seen = view();

@@ -3,7 +3,7 @@
 #include "actors/library/names/video_roles.hpp"
 #include "messages/envelope/codec.hpp"
 #include "messages/home/library_question.hpp"
-#include "messages/home/personal_commands.hpp"
+#include "messages/home/personal_changed.hpp"
 #include "tests/support/stored_library.hpp"
 
 #include <gtest/gtest.h>
@@ -57,11 +57,11 @@ class FilmLibrary : public ::testing::Test, public testing::StoredLibrary {
   std::string title_of(const ItemId& id) { return id.is_zero() ? "" : show(id).title; }
   template <class Command>
   void mark(const std::string& path) {
-    personal.apply({Command{id_at(path)}}, ++now_ms);
+    personal.apply({{}, ++now_ms, Command{id_at(path)}});
     index.forget_personal({});
   }
   void leave_at(const std::string& path, std::uint64_t position_ms) {
-    personal.apply({SetPosition{id_at(path), position_ms}}, ++now_ms);
+    personal.apply({{}, ++now_ms, SetPosition{id_at(path), position_ms}});
     index.forget_personal({});
   }
 

@@ -13,9 +13,10 @@
 namespace hearth::home {
 namespace {
 
-PersonalChange numbered_change(const PersonalCommand& command, unsigned number) {
-  return {command,
-          {{1, static_cast<std::uint8_t>(number), static_cast<std::uint8_t>(number >> 8U)}}};
+PersonalChanged numbered(PersonalEvent what, unsigned number, const AccountId& account = {}) {
+  const ChangeId id{
+      {1, static_cast<std::uint8_t>(number), static_cast<std::uint8_t>(number >> 8U)}};
+  return {account, number, std::move(what), id};
 }
 
 Result<storage::Append> record(PersonalLog& log, const PersonalChanged& event) {
@@ -29,10 +30,10 @@ Result<storage::Append> record(PersonalLog& log, const PersonalChanged& event) {
 TEST(PersonalLog, KeepsAccountsApartAndRecognisesARetry) {
   PersonalLog log;
   const AccountId guest{{7}};
-  const auto play = numbered_change(CountPlay{ItemId{{1}}}, 1);
-  ASSERT_TRUE(record(log, {guest, 5, play}));
+  const auto play = numbered(CountPlay{ItemId{{1}}}, 5, guest);
+  ASSERT_TRUE(record(log, play));
   EXPECT_TRUE(log.of(guest).has_applied(play.id));
-  EXPECT_EQ(log.of(guest).marks().at(play.target()), (PersonalMarks{0, 1, 5, 0}));
+  EXPECT_EQ(log.of(guest).marks().at(ItemId{{1}}), (PersonalMarks{0, 1, 5, 0}));
   EXPECT_FALSE(log.of({}).has_applied(play.id));
   EXPECT_TRUE(log.of({}).marks().empty());
 }
@@ -42,12 +43,11 @@ TEST(PersonalLog, ARelinkAddsPlaysAndAnImportDoesNot) {
   const ItemId old_copy{{1}};
   const ItemId new_copy{{2}};
   const PersonalChanged imported{
-      .imported = {{old_copy, {7, 3, 20, 500}}, {new_copy, {9, 2, 10, 0}}}};
+      .what = MarksImported{{{old_copy, {7, 3, 20, 500}}, {new_copy, {9, 2, 10, 0}}}}};
   data.apply(decode_record(encode_record(imported)).value());
   data.apply(imported);
   EXPECT_EQ(data.marks().at(old_copy), (PersonalMarks{7, 3, 20, 500}));
-  data.apply(
-      decode_record(encode_record(PersonalChanged{.relinks = {{old_copy, new_copy}}})).value());
+  data.apply(decode_record(encode_record({.what = ItemsRelinked{{{old_copy, new_copy}}}})).value());
   EXPECT_EQ(data.referenced(), std::vector{new_copy});
   EXPECT_EQ(data.marks().at(new_copy), (PersonalMarks{7, 5, 20, 500}));
 }
@@ -55,20 +55,37 @@ TEST(PersonalLog, ARelinkAddsPlaysAndAnImportDoesNot) {
 TEST(PersonalLog, AFullPlaylistRefusesMoreAndLosesNothing) {
   PersonalLog log;
   const CreatePlaylist full{"Name", std::vector(playlist_items_max, ItemId{{2}})};
-  const auto create = numbered_change(full, 1);
-  ASSERT_TRUE(record(log, {{}, 1, create}));
-  const auto extend = numbered_change(AppendEntries{subject_of(create), {ItemId{{3}}}}, 2);
-  EXPECT_EQ(record(log, {{}, 2, extend}).error().code, ErrorCode::value_invalid);
-  EXPECT_EQ(log.of({}).playlists().at(extend.target()).items, full.items);
+  const auto create = numbered(full, 1);
+  ASSERT_TRUE(record(log, create));
+  const auto extend = numbered(AppendEntries{playlist_of(create), {ItemId{{3}}}}, 2);
+  EXPECT_EQ(record(log, extend).error().code, ErrorCode::value_invalid);
+  EXPECT_EQ(log.of({}).playlists().at(playlist_of(create)).items, full.items);
+}
+
+TEST(PersonalLog, MoreMarksThanARecordCanHoldAreRefused) {
+  PersonalLog log;
+  MarksReplaced watched;
+  for (std::size_t number = 0; number < playlist_items_max; ++number) {
+    watched.marks.push_back({item_id_of("films", std::to_string(number)), {.play_count = 1}});
+  }
+  ASSERT_TRUE(decode_record(record(log, numbered(watched, 1)).value().records.at(0)));
+  watched.marks.push_back({item_id_of("films", "another version"), {.play_count = 1}});
+  EXPECT_EQ(record(log, numbered(watched, 2)).error().code, ErrorCode::value_invalid);
+}
+
+TEST(PersonalLog, AQueueIsCheckedAlsoIfItsEntryPushesOthersOutOfTheHistory) {
+  auto saved = numbered(SaveQueue{{ItemId{{1}}}, 7}, 1);
+  saved.forgotten = {ChangeId{{2}}};
+  EXPECT_FALSE(PersonalData().check(saved));
 }
 
 TEST(PersonalLog, AnErasureLeavesNoRecordOfTheData) {
   PersonalLog log;
   const AccountId person{{7}};
   for (const auto& account : {AccountId{}, person}) {
-    ASSERT_TRUE(record(log, {account, 5, numbered_change(CreatePlaylist{"Name"}, 1)}));
+    ASSERT_TRUE(record(log, numbered(CreatePlaylist{"Name"}, 1, account)));
   }
-  log.add({.account = person, .change = neutral_change(), .erases = true});
+  log.add({.account = person, .what = AccountErased{}});
   const auto append = log.take_append();
   EXPECT_EQ(append.trim_below, 4U);
   const auto accounts = decode<PersonalSnapshot>(append.snapshot.value()).value().accounts;
@@ -90,8 +107,8 @@ TEST(PersonalBudget, DataThatWasStoredAboveItMayChangeButNotGrow) {
   }
   const PersonalData data(stored);
   PersonalBudget budget;
-  const auto allows = [&](const PersonalChange& change) {
-    return budget.charge({}, added_bytes({.change = change}, data), data, known).ok();
+  const auto allows = [&](const PersonalEvent& event) {
+    return budget.charge({}, added_bytes({.what = event}, data), data, known).ok();
   };
   EXPECT_FALSE(allows({AddFavourite{ItemId{{1}}}}));
   EXPECT_FALSE(allows({CreatePlaylist{"New"}}));
@@ -109,19 +126,19 @@ TEST(PersonalLog, TheLastSnapshotAndTheRecordsAfterItGiveTheSameState) {
   for (unsigned number = 1; number < 3000; ++number) {
     const ItemId item{{1, static_cast<std::uint8_t>(random() % 9)}};
     const std::vector items(random() % 400, item);
-    const std::vector<PersonalCommand> commands{AddFavourite{item},
-                                                RemoveFavourite{item},
-                                                CountPlay{item},
-                                                SetPosition{item, random() % 3},
-                                                CreatePlaylist{"Name", items},
-                                                EditPlaylist{playlist, "Other"},
-                                                ReplaceEntries{playlist, items},
-                                                AppendEntries{playlist, items},
-                                                DeletePlaylist{playlist},
-                                                SaveQueue{items}};
-    const auto change = numbered_change(commands.at(random() % commands.size()), number);
-    playlist = change.is<CreatePlaylist>() ? subject_of(change) : playlist;
-    const auto append = record(log, {{}, number, change});
+    const std::vector<PersonalEvent> commands{AddFavourite{item},
+                                              RemoveFavourite{item},
+                                              CountPlay{item},
+                                              SetPosition{item, random() % 3},
+                                              CreatePlaylist{"Name", items},
+                                              EditPlaylist{playlist, "Other"},
+                                              ReplaceEntries{playlist, items},
+                                              AppendEntries{playlist, items},
+                                              DeletePlaylist{playlist},
+                                              SaveQueue{items}};
+    const auto change = numbered(commands.at(random() % commands.size()), number);
+    playlist = change.is<CreatePlaylist>() ? playlist_of(change) : playlist;
+    const auto append = record(log, change);
     if (append && append.value().snapshot) {
       ++snapshots;
       replayed =

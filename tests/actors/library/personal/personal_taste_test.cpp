@@ -129,7 +129,7 @@ TEST_F(PersonalTaste, TheRecordsReplayAndHoldNoActionThatAReleaseRefuses) {
     const auto event = decode_record(record).value();
     EXPECT_LE(decode<PersonalRecord>(record).value().change.action, PersonalAction::set_queue);
     replayed.apply(event);
-    EXPECT_TRUE(replayed.has_applied(event.change.id));
+    EXPECT_TRUE(replayed.has_applied(event.id));
   }
   const auto snapshot = decode<PersonalSnapshot>(encode(PersonalSnapshot{{replayed.snapshot({})}}));
   const PersonalData restored(snapshot.value().accounts.at(0));

@@ -4,6 +4,7 @@
 
 #include "actors/library/entries/tag_values.hpp"
 #include "messages/home/library_question.hpp"
+#include "messages/home/personal_changed.hpp"
 #include "nodes/home/subsonic/list_reader.hpp"
 #include "tests/support/stored_library.hpp"
 #include "tests/support/suite.hpp"
@@ -235,12 +236,12 @@ TEST_F(SubsonicService, TheArtistsAreReadAgainOnlyAfterAChangeThatShowsInThem) {
   const auto artists = [this] { return get("getArtists")["artists"]["index"][0]["artist"]; };
   const auto first = artists();
   EXPECT_EQ(source_->items_read, 3U);  // The view, and its members.
-  source_->personal.apply({home::CountPlay{testing::id_at("a.mp3")}}, 1);
-  source_->personal.apply({home::AddFavourite{testing::id_at("a.mp3")}}, 2);
+  source_->personal.apply({.at_ms = 1, .what = home::CountPlay{testing::id_at("a.mp3")}});
+  source_->personal.apply({.at_ms = 2, .what = home::AddFavourite{testing::id_at("a.mp3")}});
   EXPECT_EQ(artists(), first);
   EXPECT_EQ(source_->items_read, 1U);
   const auto al = home::group_id(home::Collection::artist, "Al");
-  source_->personal.apply({home::AddFavourite{al}}, 3);
+  source_->personal.apply({.at_ms = 3, .what = home::AddFavourite{al}});
   EXPECT_TRUE(artists()[0].contains("starred"));
   source_->library.put({testing::track_at("c.mp3", {"Ava"})});
   EXPECT_EQ(artists().size(), 3U);
