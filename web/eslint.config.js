@@ -45,6 +45,11 @@ const markup = {
   message: "Titles and names come from files and from other people. Render them as text.",
 };
 
+const literalSleep = {
+  selector: "CallExpression[callee.property.name='waitForTimeout'] > Literal",
+  message: "Wait for a condition, or name the wait.",
+};
+
 const client = "src/requests/client.ts";
 const network = [
   "fetch",
@@ -89,7 +94,7 @@ export default typescript.config(
       "max-lines": ["error", 500],
       "max-lines-per-function": ["error", 70],
       "max-params": ["error", 5],
-      "no-restricted-syntax": ["error", markup],
+      "no-restricted-syntax": ["error", markup, literalSleep],
     },
   },
   // tsc knows the browser's globals, and checks these scripts by their JSDoc types.

@@ -80,10 +80,11 @@ async function countCalls(page, hashes) {
   page.on("request", (call) => {
     if (call.resourceType() === "fetch" && call.url().startsWith(origin)) made += 1;
   });
+  const readingMs = 1000; // How long a person looks at each page.
   const began = performance.now();
   for (const hash of hashes) {
     await go(page, hash);
-    await page.waitForTimeout(1000);
+    await page.waitForTimeout(readingMs);
   }
   return { made, seconds: (performance.now() - began) / 1000 };
 }

@@ -15,6 +15,7 @@ from suite import PATIENCE
 
 SLEEP_S = 5
 DRIFT_S = 60  # Longer than a ticket lasts, so none is valid until the home corrects its time.
+DRIFT_STEP_S = 0.02  # The real time between two small shifts of the clocks.
 
 
 class HouseholdTest(unittest.TestCase):
@@ -53,7 +54,7 @@ class HouseholdTest(unittest.TestCase):
     def drift(self, household):
         for _ in range(DRIFT_S * 5):
             household.home.shift_clocks(wall=0.2, monotonic=0.2, boottime=0.2)
-            time.sleep(0.02)
+            time.sleep(DRIFT_STEP_S)
         household.assert_both_play()
         eventually(lambda: self.assert_home_is_ahead(30 + DRIFT_S))
 

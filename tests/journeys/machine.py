@@ -10,7 +10,7 @@ import time
 from pathlib import Path
 
 from clocks import clock_shift_library
-from suite import PATIENCE
+from suite import PATIENCE, POLL_S
 from terminal_log import TerminalProcess
 
 SOURCE = Path(__file__).resolve().parents[2]
@@ -33,7 +33,7 @@ def eventually(check):
     while time.monotonic() < deadline:
         with contextlib.suppress(AssertionError):
             return check()
-        time.sleep(0.3)
+        time.sleep(POLL_S)
     return check()
 
 

@@ -21,6 +21,7 @@ MB = 1_000_000
 REVOKED_WITHIN_S = 10  # Sooner than any timeout would end a connection.
 NOT_FOUND, UNREACHABLE = 3, 6
 FAULTS = {"silently": "drop", "by reset": "reject with tcp reset"}
+SIZE_POLL_S = 0.05
 
 
 def make_library(media):
@@ -85,7 +86,7 @@ class Player:
             while self.copy.stat().st_size < size + MB:
                 assert self.process.poll() is None, "the stream ended before it took that path"
                 assert time.monotonic() < deadline, "the stream stalls"
-                time.sleep(0.05)
+                time.sleep(SIZE_POLL_S)
             relayed = self.relayed() - relayed
             if relayed > 0.9 * MB if is_relayed else relayed < 0.05 * MB:
                 return

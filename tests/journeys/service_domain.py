@@ -14,6 +14,7 @@ from years_servers import HOSTS, Phone, Servers
 TYPO = "a" + DOMAIN  # It sorts before the right one.
 NEW = "new." + DOMAIN
 DORMANT_AFTER_S = 90
+STATE_POLL_S = 1
 
 
 def restart(servers, host, domain):
@@ -73,4 +74,4 @@ def mistyped_domain(work: Path) -> None:
             deadline = time.monotonic() + 60
             while NEW not in state.read_text():
                 assert time.monotonic() < deadline, state.read_text()
-                time.sleep(1)
+                time.sleep(STATE_POLL_S)

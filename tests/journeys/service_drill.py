@@ -47,6 +47,7 @@ hold         = "5s"
 [verify]
 converge_within = "10s"
 """
+FAULT_AT_S = 5  # The drill's `at`.
 
 
 def prepare_operator(servers, home):
@@ -75,7 +76,7 @@ def observe_power_cut(servers, operator):
         for line in drill.stdout:
             print(line, end="", flush=True)
             if "observing: cause the fault" in line:
-                time.sleep(5)  # The drill's `at`.
+                time.sleep(FAULT_AT_S)
                 run(*network.enter("edge"), "nft", NO_POWER)
                 servers.running.pop("edge").close()
     shutil.copytree(operator.folder / "out", REPORT, dirs_exist_ok=True)

@@ -4,10 +4,9 @@ import json
 import pathlib
 import subprocess
 import tempfile
-import time
 import unittest
 
-from cluster import MEDIA, EdgeCluster, free_port, wait_for
+from cluster import MEDIA, EdgeCluster, free_port, timed, wait_for
 
 # One edge answers at every loopback address, so each region can have one of its own.
 EDGES = {"eu": "127.0.1.1", "us": "127.0.2.1", "ap": "127.0.3.1"}
@@ -78,11 +77,9 @@ class DnsTest(unittest.TestCase):
         self.assertEqual(self.region_for(TOKYO, "hearth.localhost"), "ap")
 
         folder = self.cluster.one("super-peer", "us")["data"]
-        began = time.monotonic()
-        self.assertEqual(self.cluster.run("node", "drain", "--data", folder).returncode, 0)
-        wait_for("the next region", lambda: self.region_for(CHICAGO) == "eu", pause=0.2)
-        self.assertLess(time.monotonic() - began, 10)
-        print(f"A drained region left the answers after {time.monotonic() - began:.1f} s.")
+        with timed("dns.drained_region_leaves_s", 10):
+            self.assertEqual(self.cluster.run("node", "drain", "--data", folder).returncode, 0)
+            wait_for("the next region", lambda: self.region_for(CHICAGO) == "eu", pause=0.2)
         self.assertEqual(self.region_for(TOKYO), "ap")
         self.assertEqual(self.cluster.run("node", "undrain", "--data", folder).returncode, 0)
         wait_for("its return", lambda: self.region_for(CHICAGO) == "us", pause=0.2)

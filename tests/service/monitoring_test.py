@@ -15,6 +15,7 @@ from suite import PATIENCE
 
 RULES = (MONITORING / "alerts.yml").read_text()
 REGIONS = ("eu", "us", "ap")
+NO_ALERT_S = 20  # Longer than any session takes to time out.
 
 
 class MonitoringTest(unittest.TestCase):
@@ -91,7 +92,7 @@ class MonitoringTest(unittest.TestCase):
         cluster, prometheus = self.watched_cluster()
         stress().send_signal(signal.SIGINT)
         attached("<= 1")
-        time.sleep(20)  # Longer than any session takes to time out.
+        time.sleep(NO_ALERT_S)
         self.assertFalse(prometheus.query("max_over_time(environment:hearth_homes:shut_out[1h])"))
         stress().send_signal(signal.SIGSTOP)
         self.assert_fires(prometheus, "HearthHomesShutOut")

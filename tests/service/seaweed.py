@@ -11,6 +11,7 @@ from pathlib import Path
 ACCESS_KEY = "hearth-test-key"
 SECRET_KEY = "hearth-test-secret-4f1c9a"
 REGION = "us-east-1"
+START_POLL_S = 0.25
 
 
 def free_ports(host, count):
@@ -124,6 +125,6 @@ class Seaweed:
                 if self.request("PUT", "/ready", b"y")[0] == 200:
                     self.request("DELETE", "/ready")
                     return
-            time.sleep(0.25)
+            time.sleep(START_POLL_S)
         log = (self.folder / "weed.log").read_text(errors="replace")
         raise RuntimeError(f"SeaweedFS did not start:\n{log[-2000:]}")

@@ -35,6 +35,9 @@ WOKEN_WITHIN_S = 180
 DEGRADED = 7
 CLOSED_EDGE = """table ip closed { chain input {
   type filter hook input priority filter; tcp dport 443 drop; }; }"""
+CALL_POLL_S = 1
+AFTER_DRAIN_S = 30  # As the manual says.
+CRASH_DOWN_S, CRASH_UP_S = 2, 6  # The rhythm of a server that keeps crashing.
 
 
 def replaced(text, words):
@@ -145,7 +148,7 @@ class Service:
     def await_call(self, receiver, alert, words, since):
         while not any(call[:2] == (receiver, alert) and words in call[2] for call in self.calls):
             assert time.monotonic() - since < WOKEN_WITHIN_S, (alert, self.calls)
-            time.sleep(1)
+            time.sleep(CALL_POLL_S)
         print(f"{alert} after {time.monotonic() - since:.0f} s ... ", end="", flush=True)
 
     @step("The first server gets its settings, and admits two more")
@@ -229,7 +232,7 @@ class Service:
         self.run_timer(code=0)
         two = self.servers.running["two"]
         two.hearth("node", "drain", "--wait")
-        time.sleep(30)  # As the manual says.
+        time.sleep(AFTER_DRAIN_S)
         two.stop()
         began = time.monotonic()
         self.assert_plays()
@@ -260,9 +263,9 @@ class Service:
         while not ("keeps restarting" in findings and "three.example.net" in str(self.pages())):
             assert time.monotonic() - began < WOKEN_WITHIN_S, (findings, self.calls)
             self.servers.running["three"].close()
-            time.sleep(2)
+            time.sleep(CRASH_DOWN_S)
             self.start("three")
-            time.sleep(6)
+            time.sleep(CRASH_UP_S)
             findings = run("sh", "-c", '"$@" || true', "sh",
                            *self.first.command("cluster", "check"))
         self.await_call("pager", "HearthRegionDown", "three.example.net", began)

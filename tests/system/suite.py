@@ -5,6 +5,8 @@ import os
 IS_LONG = os.environ.get("HEARTH_LONG") == "1"
 # The deadline of every wait, in seconds. It guards against a hang, and is no check.
 PATIENCE = int(os.environ.get("HEARTH_PATIENCE", "120"))
+# The pause of a loop that polls, in seconds.
+POLL_S = 0.2
 
 
 def long_only(test):

@@ -279,6 +279,17 @@ TEST(Tidy, SystemTestsHaveNoDeadlinesOfTheirOwn) {
   }
 }
 
+TEST(Tidy, PythonTestsNameWhatTheySleepFor) {
+  const LinePattern literal(R"(\bsleep\([0-9.])");
+  for (const auto& file : sources()) {
+    const bool is_python_test = file.is_test() && file.path.ends_with(".py");
+    for (std::size_t i = 0; is_python_test && i < file.lines.size(); ++i) {
+      EXPECT_FALSE(literal.is_in(file.lines[i]))
+          << file.path << ':' << i + 1 << ": wait for a condition, or name the wait";
+    }
+  }
+}
+
 TEST(Tidy, HeadersAreReadOnce) {
   for (const auto& file : sources()) {
     if (file.path.ends_with(".hpp")) {

@@ -148,7 +148,8 @@ test("a tick on a series or a begun film is undone exactly", async () => {
     await tour.call("look");
   }
   await button(page, "Undo").focus();
-  if (isLong) await page.waitForTimeout(11_000); // The offer waits while it has the focus.
+  const pastTheOfferMs = 11_000; // The offer waits while it has the focus.
+  if (isLong) await page.waitForTimeout(pastTheOfferMs);
   await page.keyboard.press("Control+z");
   await until("the marks are back", async () => (await progress()) === before);
 });

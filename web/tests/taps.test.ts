@@ -57,7 +57,8 @@ async function settle(): Promise<void> {
   if (isTvOn) await pressOnTv(pauseKey);
   await phone.evaluate(async () => {
     document.querySelectorAll<HTMLMediaElement>("audio, video").forEach((media) => media.pause());
-    await new Promise((go) => setTimeout(go, 600)); // The queue is saved after half a second.
+    const queueSavedMs = 600; // The queue is saved after half a second.
+    await new Promise((go) => setTimeout(go, queueSavedMs));
   });
   await Promise.all([calm(), calmTv()]);
 }

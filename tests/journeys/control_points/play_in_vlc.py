@@ -5,10 +5,12 @@ import time
 
 import vlc
 
+POLL_S = 0.1
+
 
 def wait_until(condition):
     while not condition():
-        time.sleep(0.1)
+        time.sleep(POLL_S)
 
 
 def titled(entries):

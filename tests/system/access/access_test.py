@@ -22,6 +22,8 @@ from suite import PATIENCE
 ALBUM = MEDIA / "Music/The Test Tones/First Light"
 PUBLIC = "https://attic.test"
 PAGE = {"Hearth-Page": "1", "Origin": PUBLIC}
+# A player reads at its own pace, and seldom once its buffer is full.
+PLAYER_PAUSE_S, PLAYER_STALL_S = 0.1, 2
 
 
 def token_in(url):
@@ -50,7 +52,7 @@ class StreamTest(unittest.TestCase):
                 while piece := stream.read(200_000):
                     received += len(piece)
                     self.assertLessEqual(received, 10_000_000, "the stream goes on")
-                    time.sleep(0.1 if received < 8_000_000 else 2)
+                    time.sleep(PLAYER_PAUSE_S if received < 8_000_000 else PLAYER_STALL_S)
             except (http.client.IncompleteRead, ConnectionError, ssl.SSLError):
                 return
         self.assertGreater(stream.length, 0, "the whole film has arrived")

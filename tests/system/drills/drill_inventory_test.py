@@ -46,6 +46,7 @@ TWO_UPGRADES = """method = [
   { at = "1s", fault = "process.upgrade", nodes = ["home/1"] },
   { at = "4s", fault = "process.upgrade", nodes = ["eu/directory/1"] }]"""
 CONFIRM = ("--confirm", "Ann's cluster")
+OPERATOR_DELAY_S = 5  # The operator is slow, which must not count.
 
 
 class InventoryTest(LiveTest):
@@ -163,7 +164,7 @@ class InventoryTest(LiveTest):
     def test_observe_runs_no_command_and_measures_an_outage_that_comes_late(self):
         driver = self.start(*CONFIRM, "--observe", fault="disk.full")
         self.assertTrue(any("cause the fault" in line for line in driver.stderr))
-        time.sleep(5)  # The operator is slow, which must not count.
+        time.sleep(OPERATOR_DELAY_S)
         self.cluster.order({"order": "pause", "process": "home", "for_ms": 4000})
         run = self.outage_run(driver, 4000)
         (fault,) = run["timeline"]["faults"]

@@ -23,6 +23,7 @@ from suite import PATIENCE, long_only
 
 PAGE = {"Hearth-Page": "1"}
 BINDING_KEY = "k" * 64
+NO_ORDER_S = 3  # Long enough for a home to hear of its edge and ask the CA again.
 
 
 class RateLimitingCa(http.server.BaseHTTPRequestHandler):
@@ -292,7 +293,8 @@ exec {shutil.which("lego")} "${{@/--tls.address/--tls.port}}" run
         self.start_home("--https")
         self.home.https_command("on")
         self.home.https_command("renew")
-        time.sleep(3)  # Long enough for the home to hear of its edge and ask again.
+        self.home.wait_until("failing", "rate-limiting")
+        time.sleep(NO_ORDER_S)
         self.assertEqual((self.home.status(), server.requests), (status, 1))
 
     def test_a_missing_lego_is_shown_and_a_running_one_shows_no_secret_and_is_ended(self):

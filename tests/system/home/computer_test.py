@@ -26,6 +26,8 @@ SECCOMP_ALLOW, SECCOMP_ERRNO = 0x7FFF0000, 0x50000
 SWEEP_PERIOD_S = 30
 AWAKE_S = 600
 POLKIT_RULE = pathlib.Path(__file__).parents[3] / "deploy/desktop/polkit.rules"
+NO_SECOND_LOCK_S = 1.5  # The home looks at its locks once a second.
+NO_SWEEP_S = 3  # The scanner reads the clock once a second.
 
 
 def forbid(call, error):
@@ -142,7 +144,7 @@ class ComputerTest(unittest.TestCase):
         urllib.request.urlopen(song, timeout=PATIENCE).read()
         calls = self.work / "systemd-inhibit.calls"
         wait_for("the lock", lambda: calls.exists() and "sleep" in calls.read_text())
-        time.sleep(1.5)  # The home looks at its locks once a second.
+        time.sleep(NO_SECOND_LOCK_S)
         locks = [line for line in calls.read_text().splitlines() if "--what=sleep" in line]
         self.assertEqual(["--mode=block-weak" in line for line in locks], [True])
 
@@ -164,7 +166,7 @@ class ComputerTest(unittest.TestCase):
             self.assertIn(b"attached", tracer.stderr.readline())
             shutil.copy(max(MEDIA.rglob("*.mp3")), self.music)
             clocks.hurry(SWEEP_PERIOD_S)
-            time.sleep(3)  # The scanner reads the clock once a second.
+            time.sleep(NO_SWEEP_S)
             self.assertNotIn(str(self.work), calls.read_text())
             with timed("scan.sweep_after_use_s", 10):
                 wait_for("the sweep", lambda: len(page.items("view=tracks")) == 2)

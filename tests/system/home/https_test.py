@@ -21,6 +21,8 @@ from suite import PATIENCE, sweep
 
 FILM_MIB = 24
 PAGE = {"Hearth-Page": "1"}
+READER_STALL_S = 0.5  # Lets the home fill every buffer that it has.
+NO_RESET_S = 2.5  # By then the home would have reset a connection that lags behind.
 
 
 def curl(*arguments):
@@ -138,7 +140,7 @@ class OwnCertificateTest(unittest.TestCase):
         client.socket.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, 65536)
         film = client.get(self.film_path)
         client.read_until(lambda: len(client.bodies[film]) > 2_000_000)
-        time.sleep(0.5)  # Lets the home fill every buffer that it has.
+        time.sleep(READER_STALL_S)
         before = client.received
         self.assertIn(b"signedIn", client.fetch("/api/v1/session", PAGE))
         self.assertLess(client.received - before, 1 << 20)
@@ -152,7 +154,7 @@ class OwnCertificateTest(unittest.TestCase):
         self.assertTrue(client.read_until(lambda: revoked in client.ends))
         self.assertNotEqual(client.ends[revoked], "complete")
         client.fetch("/api/v1/session", PAGE)
-        time.sleep(2.5)  # The home would by now have reset a connection that lags behind.
+        time.sleep(NO_RESET_S)
         client.grant(kept, len(self.film))
         client.read_until(lambda: kept in client.ends)
         self.assertEqual(sha256(client.bodies[kept]), sha256(self.film))

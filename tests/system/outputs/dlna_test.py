@@ -22,6 +22,7 @@ FLAT = [f"Flat {number:04}" for number in range(450)]
 SILENCE_S = 1  # No answer may come for so long, which a slow machine cannot fail.
 FIRST_LIGHT = ["Dawn", "Sunrise & Dew", "Noon <live>"]
 ODD_TITLE = 'Odd </dc:title>]]>&amp;"\x01\ufffe\r\nfile:second-line'
+CACHE_LEASE_S = 2
 
 
 def urls_in(playlist):
@@ -296,7 +297,7 @@ class Gateway(DlnaTest):
         stopped = time.monotonic()
         try:
             self.assertIn(server.request(url).status, (503, 504))
-            time.sleep(max(0, stopped + 2 - time.monotonic()))  # The lease of the cache.
+            time.sleep(max(0, stopped + CACHE_LEASE_S - time.monotonic()))
             # These are the words of the TV's own deadline, which must be the first to end.
             with (timed("dlna.fault_of_silent_home_s", 3),
                   self.assertRaisesRegex(upnp.Fault, ">501<.*the home does not answer: check")):

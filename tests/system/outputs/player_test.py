@@ -19,6 +19,8 @@ from outputs.screen_test import ScreenSite
 from outputs.still_outputs import Renderer, Screen
 from suite import sweep
 
+PHONE_WAITS_S = 0.2  # How long a phone has been waiting when the output changes.
+
 
 @functools.cache
 def made_library():
@@ -230,7 +232,7 @@ class OutputTests:
         version = self.start("Tones")["version"]
         with concurrent.futures.ThreadPoolExecutor() as phone:
             waiting = phone.submit(self.call, f"?after={version}")
-            time.sleep(0.2)
+            time.sleep(PHONE_WAITS_S)
             with timed(f"{self.kind}.pause_shown_s", 1):
                 self.output.reach(1, "paused")
                 waiting.result()

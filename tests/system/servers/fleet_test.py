@@ -21,6 +21,7 @@ from suite import PATIENCE, long_only
 
 LINGER_S = 15  # How long an idle edge stays after SIGTERM.
 NO_EXIT_FOR_S = 1
+VIEWER_PAUSE_S = 0.25
 
 
 class FleetCase(unittest.TestCase):
@@ -221,7 +222,7 @@ class StreamTest(FleetCase):
             with household.open(item) as answer:
                 while piece := answer.read(1 << 18):
                     digest.update(piece)
-                    time.sleep(0.25 if old.process.poll() is None else 0)
+                    time.sleep(VIEWER_PAUSE_S if old.process.poll() is None else 0)
             return digest.hexdigest()
 
         watched = in_background(watch)

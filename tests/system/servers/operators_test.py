@@ -18,7 +18,7 @@ from clocks import Clocks
 from cluster import PROGRAM, wait_for
 from directory.founding_test import CONFLICT, USAGE, Site
 from servers.health_test import admin
-from suite import PATIENCE
+from suite import PATIENCE, POLL_S
 
 NOT_FOUND, TRY_AGAIN = 3, 75
 
@@ -91,7 +91,7 @@ class Service:
                               text=True) as running:
             deadline = time.monotonic() + 2 * PATIENCE
             while running.poll() is None and time.monotonic() < deadline:
-                time.sleep(0.2)
+                time.sleep(POLL_S)
                 if interrupt and self.json("nodes", data)["serial"] > before:
                     break
                 if not interrupt and (not new.process or new.process.poll() is not None):

@@ -24,6 +24,7 @@ from suite import IS_LONG, PATIENCE, long_only
 CUE = "1\n00:00:00,500 --> 00:00:01,500\n{}\n\n"
 CUT = (http.client.IncompleteRead, ConnectionResetError)
 NO_ANSWER_S = 0.5  # No answer may come in this time, which a slow machine cannot fail.
+SPIN_UP_S = 13  # How long a sleeping disk stays silent.
 
 
 def ffmpeg(*arguments, data=b""):
@@ -327,7 +328,7 @@ class SleepingDiskTest(unittest.TestCase):
         site, asleep, awake = self.start(Relayed([self.folder]))
         freeze(self.disk)
         waiting = [in_background(lambda: site.fetch(asleep)) for _ in range(12)]
-        time.sleep(13)
+        time.sleep(SPIN_UP_S)
         self.assertEqual(len(site.fetch(awake)), awake["size"])
         self.disk.send_signal(signal.SIGCONT)
         self.assertEqual({sha256(result()) for result in waiting}, {sha256(self.content)})

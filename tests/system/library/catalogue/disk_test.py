@@ -17,7 +17,7 @@ import urllib.request
 from cluster import MEDIA, PROGRAM, Refused, freeze, padded_film, timed, wait_for
 from library.catalogue.content_test import Relayed, Standalone
 from releases.compat_site import HOUSEHOLDS, MEDIA_PATH, SERVERS, Site
-from suite import PATIENCE, long_only, sweep
+from suite import PATIENCE, POLL_S, long_only, sweep
 
 GOLDEN = pathlib.Path(__file__).resolve().parents[3] / "golden/folders/87576f2"
 SAMPLES = {".jpg": "Photos/2021 Été à Zürich/IMG_0001.jpg", ".mp4": "Films/Upright.mp4",
@@ -92,7 +92,7 @@ class DiskTest(unittest.TestCase):
     def expect(self, actual, expected):
         end = time.monotonic() + PATIENCE
         while (found := actual()) != expected and time.monotonic() < end:
-            time.sleep(0.2)
+            time.sleep(POLL_S)
         self.assertEqual(found, expected)
 
     def expect_nothing_missing(self):
