@@ -2,6 +2,7 @@
 
 #include "actors/access/credentials.hpp"
 #include "actors/access/viewers.hpp"
+#include "messages/base/invariant.hpp"
 #include "messages/base/little_endian.hpp"
 #include "messages/envelope/codec.hpp"
 
@@ -70,6 +71,8 @@ storage::Append GrantLog::revoke(const std::vector<GrantId>& ids) {
     revoked_[login] = sequence_;
     append.rows.push_back({revoked_login_key(login), number});
   }
+  HEARTH_SLOW_INVARIANT(std::ranges::none_of(
+      grants_, [this](const auto& each) { return revoked_.contains(each.first); }));
   return append;
 }
 
@@ -114,6 +117,9 @@ void GrantLog::apply(const AccessChanged& change) {
   for (const auto& grant : change.put) {
     grants_.insert_or_assign(grant.id, grant);
   }
+  HEARTH_SLOW_INVARIANT(std::ranges::all_of(grants_, [this](const auto& each) {
+    return !is_viewer(each.second) || grants_.contains(viewed_tv(each.second));
+  }));
 }
 
 const Grant* GrantLog::find(const GrantId& id) const {

@@ -1,5 +1,6 @@
 #include "actors/client/object_window.hpp"
 
+#include "messages/base/invariant.hpp"
 #include "messages/home/object_messages.hpp"
 
 #include <algorithm>
@@ -33,6 +34,9 @@ std::optional<ObjectWindow::Reservation> ObjectWindow::reserve(std::optional<std
 
 void ObjectWindow::settle(const Reservation& reservation, const std::optional<Outcome>& outcome,
                           Instant now) {
+  if (!HEARTH_INVARIANT(requests_ > 0 && reserved_bytes_ >= reservation.credit)) {
+    return;
+  }
   --requests_;
   reserved_bytes_ -= reservation.credit;
   if (!outcome) {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "messages/base/ids.hpp"
+#include "messages/base/invariant.hpp"
 
 #include <cstddef>
 #include <cstdint>
@@ -40,11 +41,12 @@ class NameLookups {
                                                   const std::optional<NodeId>& home) {
     const auto visitor = visitors_.extract(token).mapped();
     const auto open = unanswered_.find(visitor);
-    if (open == unanswered_.end() || (--open->second > 0 && !home)) {
-      return std::nullopt;
+    const bool decides = open != unanswered_.end() && (--open->second == 0 || home);
+    if (decides) {
+      unanswered_.erase(open);
     }
-    unanswered_.erase(open);
-    return NameFound{visitor, home};
+    HEARTH_INVARIANT(!visitors_.empty() || unanswered_.empty());
+    return decides ? std::optional(NameFound{visitor, home}) : std::nullopt;
   }
 
  private:

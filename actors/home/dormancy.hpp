@@ -53,6 +53,7 @@ class Dormancy {
     is_fresh_ = false;
     is_in_step_ = false;
   }
+  [[nodiscard]] Instant woke_at() const { return wait_ends_ - wait_max; }
   [[nodiscard]] bool is_dormant() const { return state_ == State::dormant; }
   [[nodiscard]] bool is_waking() const { return state_ == State::waking; }
   [[nodiscard]] bool is_stale() const { return state_ != State::awake; }

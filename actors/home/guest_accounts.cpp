@@ -113,6 +113,12 @@ bool GuestAccounts::are_known(Instant now) const {
   });
 }
 
+bool GuestAccounts::were_polled_since(Instant since) const {
+  return std::ranges::all_of(followed_, [since](const auto& entry) {
+    return entry.second.token == 0 && entry.second.asked >= since;
+  });
+}
+
 bool GuestAccounts::rely_on(const NodeId& directory) const {
   return std::ranges::any_of(
       followed_, [&](const auto& entry) { return entry.second.directory == directory; });

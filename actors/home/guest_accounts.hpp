@@ -67,6 +67,9 @@ class GuestAccounts {
   [[nodiscard]] bool has_more_to_ask(const AccountId& account, Instant now) const;
   /// Whether all guest accounts are up to date: no poll is pending, failed or due within `retry`.
   [[nodiscard]] bool are_known(Instant now) const;
+  /// Whether a directory has answered, for each guest account, a poll that began at `since` or
+  /// later.
+  [[nodiscard]] bool were_polled_since(Instant since) const;
   /// Whether the latest request for some guest account's history was sent to `directory`.
   [[nodiscard]] bool rely_on(const NodeId& directory) const;
 

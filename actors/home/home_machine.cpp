@@ -6,6 +6,7 @@
 #include "actors/home/id_salt.hpp"
 #include "actors/library/library_machine.hpp"
 #include "actors/runtime/placement.hpp"
+#include "messages/base/invariant.hpp"
 #include "messages/base/probe.hpp"
 #include "messages/envelope/codec.hpp"
 #include "messages/relay/relay_messages.hpp"
@@ -470,6 +471,10 @@ void HomeMachine::review_dormancy(Instant now, HomeEffects& effects) {
   wake(now, effects);
   const bool are_known = guests_.are_known(now);
   if (const auto held = dormancy_.release(are_known, now)) {
+    // A guest may have revoked a device while the home was dormant.
+    HEARTH_PROBE(!guests_.empty(), "home: it wakes with guests");
+    HEARTH_INVARIANT(guests_.were_polled_since(dormancy_.woke_at()) ||
+                     now - dormancy_.woke_at() >= Dormancy::wait_max);
     drop_strangers(now, effects);
     for (const auto& request : *held) {
       std::visit([&](const auto& input) { take(input, now, effects); }, request);

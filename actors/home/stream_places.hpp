@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/home/home_ports.hpp"
+#include "messages/base/invariant.hpp"
 
 #include <cstddef>
 #include <cstdint>
@@ -38,7 +39,11 @@ class StreamPlaces {
     return Place::refusal;
   }
   /// Frees the slot that `take` returned, which must not be `none`.
-  void give_back(Place place) { --(place == Place::stream ? streams_ : refusals_); }
+  void give_back(Place place) {
+    if (auto& taken = place == Place::stream ? streams_ : refusals_; HEARTH_INVARIANT(taken > 0)) {
+      --taken;
+    }
+  }
   [[nodiscard]] std::size_t streams() const { return streams_; }
 
  private:

@@ -2,6 +2,7 @@
 
 #include "actors/library/links/link_proofs.hpp"
 #include "actors/library/names/stable_hash.hpp"
+#include "messages/base/invariant.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -64,6 +65,7 @@ std::vector<ItemId> LibraryMachine::take(const ScanInput& input, WallTime now,
     scan_.take(input, step);
   });
   is_between_scans_ = !is_half_done && !scan_.is_awaited();
+  HEARTH_SLOW_INVARIANT(!is_between_scans_ || store().is_consistent());
   if (!is_disk_full_ && is_between_scans_) {
     WorkBudget budget;
     personal_.settle(personal);

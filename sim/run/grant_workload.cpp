@@ -225,6 +225,8 @@ void GrantWorkload::keep(GrantRecord draft, const home::CreateLink& asked,
     proof.in_lan = false;
     manage(nullptr, *draft.home, proof,
            expect_refusal(*draft.home, "the token of the household's TV from elsewhere", "P13"));
+    // The owner lets the TV use their history. That consent must end with the TV.
+    manage(nullptr, *draft.home, {home::AddViewer{grant.id}}, [](const auto& /*shown*/) {});
   }
   kept_.push_back(std::move(draft));
   people_.record().count("grants");

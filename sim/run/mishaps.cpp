@@ -3,6 +3,7 @@
 #include "actors/library/entries/item_id.hpp"
 #include "sim/run/account_trial.hpp"
 #include "sim/run/people.hpp"
+#include "sim/world/sim_edge.hpp"
 
 #include <array>
 #include <string>
@@ -24,6 +25,22 @@ void expect_streams(Town& town, Millis within, const std::string& when) {
 void play_after_a_rest(Town& town) {
   town.world().run_for(4min);
   expect_streams(town, 10s, "after a rest");
+}
+
+/// A visitor types a short address that no home has, and must be told so once.
+void mistype_an_address(Town& town) {
+  for (auto* node : town.world().nodes(drill::Role::edge)) {
+    if (!node->up()) {
+      continue;
+    }
+    const auto life = node->lives();
+    node->edge()->actor(edge::NameWanted{1, "nobody"});
+    town.world().run_for(2s);
+    if (node->up() && node->lives() == life &&
+        (node->edge()->names_found.size() != 1 || node->edge()->names_found.front().home)) {
+      town.record().violate("P6", node->name(), "does not say that no home has a short address");
+    }
+  }
 }
 
 void seek_past_the_end(Town& town) {
@@ -91,6 +108,7 @@ void try_a_mishap(Town& town) {
   if (!town.everybody_browses(30s)) {
     town.record().violate("P6", "world", "somebody cannot browse before a mishap");
   }
+  mistype_an_address(town);
   stories.at(town.people().random().below(stories.size()))(town);
 }
 

@@ -11,6 +11,7 @@
 #include <map>
 #include <string>
 #include <utility>
+#include <vector>
 
 namespace hearth::sim {
 
@@ -33,10 +34,13 @@ class SimEdge final : public MachineRules<SimEdge, edge::EdgeEngineMachine> {
       splicer_.post([this, copy = *wanted](Instant now) { return order(copy, now); });
     } else if (const auto* shown = std::get_if<edge::EdgeStatus>(&command)) {
       facts.status = *shown;
+    } else if (const auto* found = std::get_if<edge::NameFound>(&command)) {
+      names_found.push_back(*found);
     }
   }
   [[nodiscard]] const Durations& routed() { return machine().routed(); }
   health::EdgeFacts facts;
+  std::vector<edge::NameFound> names_found;
   Post<edge::EdgeMachine::External> actor;
 
   SpliceEffects accepted(relay::ConnectionId id, const std::string& source, Instant now) override {

@@ -24,7 +24,7 @@ set_source_files_properties(${units} PROPERTIES COMPILE_OPTIONS "-O1;-w")
 add_library(hearth_mutated OBJECT EXCLUDE_FROM_ALL ${units})
 add_dependencies(hearth_mutated hearth_mutated_copies)
 target_include_directories(hearth_mutated BEFORE PRIVATE "${copies}" "${CMAKE_SOURCE_DIR}")
-set(mutated_links hearth::sim_program hearth::actors hearth::storage_rocks hearth::input
+set(mutated_links hearth::sim_program hearth::sim_swarm hearth::actors hearth::storage_rocks hearth::input
   hearth_raft_group hearth_warnings fmt::fmt)
 target_link_libraries(hearth_mutated PRIVATE ${mutated_links})
 
@@ -34,7 +34,7 @@ target_include_directories(hearth-mutants BEFORE PRIVATE "${copies}")
 target_link_libraries(hearth-mutants PRIVATE ${mutated_links})
 add_executable(hearth-mutated EXCLUDE_FROM_ALL $<TARGET_OBJECTS:hearth_mutated>
   chosen_by_environment.cpp "${CMAKE_SOURCE_DIR}/nodes/cli/main.cpp")
-target_link_libraries(hearth-mutated PRIVATE hearth::cli)
+target_link_libraries(hearth-mutated PRIVATE hearth::cli hearth::sim_world)  # One copy is of it.
 add_dependencies(hearth-mutated hearth)  # It starts the same helper programs.
 add_dependencies(hearth-mutants hearth-mutated)
 foreach(program IN ITEMS hearth-mutants hearth-mutated)

@@ -6,6 +6,7 @@
 #include "sim/drill/outcome.hpp"
 #include "sim/program/drill_commands.hpp"
 #include "sim/run/drill_run.hpp"
+#include "sim/swarm/swarm.hpp"
 #include "tests/actors/replication/raft_swarm.hpp"
 #include "tests/mutants/mutants.hpp"
 
@@ -38,6 +39,14 @@ drill::Drill load(std::string_view name) {
     std::exit(2);
   }
   return std::move(drill.value());
+}
+
+drill::Drill drill_at(std::string_view ground, std::uint64_t seed) {
+  return ground == mutants::swarm ? sim::draw_swarm(seed) : load(ground);
+}
+
+std::uint64_t seeds_of(std::string_view ground) {
+  return ground == mutants::swarm ? mutants::swarm_seeds : load(ground).sim.seeds;
 }
 
 void print_row(std::string_view name, std::string_view caught_by, std::uint64_t seeds,
@@ -89,9 +98,10 @@ bool hunt(const Mutant& mutant) {
   if (mutant.drill == mutants::access_model) {
     return hunt_in_model(mutant.name);
   }
-  const auto drill = load(mutant.drill);
+  const auto seeds = seeds_of(mutant.drill);
   std::string others = "no other checker spoke";
-  for (std::uint64_t seed = 1; seed <= drill.sim.seeds; ++seed) {
+  for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
+    const auto drill = drill_at(mutant.drill, seed);
     const auto outcome = sim::run_drill(drill, seed).outcome;
     if (const auto missed = drill::failures_of(drill, outcome);
         mutant.promise == mutants::objectives && !missed.empty()) {
@@ -106,7 +116,7 @@ bool hunt(const Mutant& mutant) {
       others = fmt::format("{} said of seed {}: {}", violation.promise, seed, violation.message);
     }
   }
-  print_row(mutant.name, "NOT CAUGHT", drill.sim.seeds, others);
+  print_row(mutant.name, "NOT CAUGHT", seeds, others);
   return false;
 }
 
@@ -130,8 +140,8 @@ std::optional<std::pair<std::uint64_t, std::string>> first_failure(std::string_v
     }
     return std::nullopt;
   }
-  const auto drill = load(ground);
-  for (seeds = 1; seeds <= drill.sim.seeds; ++seeds) {
+  for (seeds = 1; seeds <= seeds_of(ground); ++seeds) {
+    const auto drill = drill_at(ground, seeds);
     const auto failures = drill::failures_of(drill, sim::run_drill(drill, seeds).outcome);
     if (!failures.empty()) {
       return std::pair{seeds, failures.front()};
@@ -162,7 +172,8 @@ int replay(const Mutant& mutant, std::uint64_t seed) {
     return 2;
   }
   sim::ReplaySettings settings;
-  settings.drill = mutants::drill_file(mutant.drill);
+  settings.drill =
+      mutant.drill == mutants::swarm ? sim::swarm_name(seed) : mutants::drill_file(mutant.drill);
   settings.seed = seed;
   return static_cast<int>(sim::replay_drill(settings));
 }

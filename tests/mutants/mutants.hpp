@@ -31,6 +31,10 @@ inline constexpr std::string_view invariant = "invariant";
 inline constexpr std::string_view raft_swarm = "raft-swarm";
 inline constexpr std::uint64_t raft_swarm_seeds = 50'000;
 
+/// In place of a drill: the swarm, which draws another drill for each seed.
+inline constexpr std::string_view swarm = "swarm";
+inline constexpr std::uint64_t swarm_seeds = 100;
+
 /// In place of a drill: the model test of access, on real processes. See hunt_in_model.sh.
 inline constexpr std::string_view access_model = "access-model";
 

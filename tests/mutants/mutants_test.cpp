@@ -39,7 +39,7 @@ TEST(Mutants, AreListedOnce) {
 
 TEST(Mutants, AreHuntedWithDrillsThatCanRun) {
   for (const auto& mutant : all()) {
-    if (mutant.drill == raft_swarm || mutant.drill == access_model) {
+    if (mutant.drill == raft_swarm || mutant.drill == swarm || mutant.drill == access_model) {
       continue;
     }
     const auto drill = drill::load_drill(drill_file(mutant.drill), {});

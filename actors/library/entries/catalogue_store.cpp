@@ -296,6 +296,16 @@ void CatalogueStore::erase_rejected(const ItemId& id) {
   }
 }
 
+bool CatalogueStore::is_consistent() const {
+  std::size_t found = 0;
+  std::size_t unavailable = 0;
+  for (Slot slot = 0; slot < slot_count(); ++slot) {
+    found += find(entries_[slot].id) == slot ? 1U : 0U;
+    unavailable += is_unavailable(slot) ? 1U : 0U;
+  }
+  return found == size() && unavailable == unavailable_;
+}
+
 Slot CatalogueStore::find(const ItemId& id) const {
   return by_id_.find(id_hash(id.view()), [&](Slot slot) { return entries_[slot].id == id; });
 }

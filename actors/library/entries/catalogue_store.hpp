@@ -252,6 +252,9 @@ class CatalogueStore {
   }
   [[nodiscard]] bool is_unavailable(Slot slot) const { return entries_[slot].is_unavailable; }
   [[nodiscard]] bool has_unavailable() const { return unavailable_ != 0; }
+  /// Whether each entry is found by its id, and the unavailable ones are counted. It walks them
+  /// all.
+  [[nodiscard]] bool is_consistent() const;
 
  private:
   friend struct ImageMembers;

@@ -1,6 +1,10 @@
 #include "actors/library/marks/personal_history.hpp"
 
+#include "messages/base/invariant.hpp"
+
 #include <algorithm>
+#include <functional>
+#include <numeric>
 #include <utility>
 
 namespace hearth::home {
@@ -9,6 +13,11 @@ namespace {
 
 std::size_t history_ids_of(const HistoryEntry& entry) {
   return entry.marks.size() + entry.queue.items.size();
+}
+
+std::size_t history_ids_in(const std::vector<HistoryEntry>& entries) {
+  return std::transform_reduce(entries.begin(), entries.end(), std::size_t{0}, std::plus(),
+                               history_ids_of);
 }
 
 }  // namespace
@@ -30,6 +39,7 @@ void PersonalHistory::add(const HistoryEntry& entry) {
     ids_ -= history_ids_of(entries_.front());
     entries_.erase(entries_.begin());
   }
+  HEARTH_SLOW_INVARIANT(ids_ == history_ids_in(entries_));
 }
 
 void PersonalHistory::forget(const std::vector<ChangeId>& ids) {
@@ -37,7 +47,6 @@ void PersonalHistory::forget(const std::vector<ChangeId>& ids) {
     return std::ranges::find(ids, entry.step.id) != ids.end();
   };
   bool is_queue_forgotten = false;
-  ids_ = 0;
   for (auto& entry : entries_) {
     if (entry.step.kind == HistoryKind::queue &&
         std::exchange(is_queue_forgotten, is_forgotten(entry))) {
@@ -45,9 +54,9 @@ void PersonalHistory::forget(const std::vector<ChangeId>& ids) {
       entry.step.file = {};
       entry.step.position_ms = 0;
     }
-    ids_ += is_forgotten(entry) ? 0 : history_ids_of(entry);
   }
   std::erase_if(entries_, is_forgotten);
+  ids_ = history_ids_in(entries_);
 }
 
 void PersonalHistory::relink(const std::map<ItemId, Relink>& by_former) {

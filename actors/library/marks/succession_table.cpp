@@ -1,5 +1,7 @@
 #include "actors/library/marks/succession_table.hpp"
 
+#include "messages/base/invariant.hpp"
+
 #include <range/v3/range/conversion.hpp>
 #include <range/v3/view/map.hpp>
 
@@ -9,7 +11,8 @@ namespace hearth::home {
 
 void SuccessionTable::put(const Succession& succession) {
   const auto former = succession.former;
-  if (const auto replaced = by_former_.extract(former)) {
+  const auto replaced = by_former_.extract(former);
+  if (replaced) {
     for (const auto& heir : replaced.mapped().heirs) {
       heirs_and_formers_.erase({heir.id, former});
     }
@@ -18,6 +21,8 @@ void SuccessionTable::put(const Succession& succession) {
     by_former_.try_emplace(former, succession);
     heirs_and_formers_.emplace(heir.id, former);
   }
+  HEARTH_SLOW_INVARIANT(indexes_agree_on(succession) &&
+                        (!replaced || indexes_agree_on(replaced.mapped())));
   if (by_former_.size() > successions_max) {
     auto oldest = by_former_ | ranges::views::values | ranges::to<std::vector>();
     std::ranges::sort(oldest, {}, &Succession::revision);
@@ -26,6 +31,15 @@ void SuccessionTable::put(const Succession& succession) {
       put({each.former});
     }
   }
+}
+
+bool SuccessionTable::indexes_agree_on(const Succession& succession) const {
+  const auto kept = by_former_.find(succession.former);
+  return std::ranges::all_of(succession.heirs, [&](const Heir& heir) {
+    const bool is_heir =
+        kept != by_former_.end() && std::ranges::count(kept->second.heirs, heir.id, &Heir::id) != 0;
+    return is_heir == heirs_and_formers_.contains({heir.id, succession.former});
+  });
 }
 
 void SuccessionTable::rename(const ItemId& from, const ItemId& to) {

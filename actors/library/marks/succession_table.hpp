@@ -32,6 +32,9 @@ class SuccessionTable {
                                  std::uint64_t before = UINT64_MAX) const;
 
  private:
+  /// Whether both members link the same heirs of `succession` to its former item.
+  [[nodiscard]] bool indexes_agree_on(const Succession& succession) const;
+
   std::map<ItemId, Succession> by_former_;
   std::set<std::pair<ItemId, ItemId>> heirs_and_formers_;
 };
