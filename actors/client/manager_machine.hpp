@@ -105,7 +105,6 @@ class ManagerMachine {
   void ask(std::uint64_t token, Envelope envelope, Effects& effects);
   [[nodiscard]] Header header() const;
   void send(std::uint64_t token, Question& question, Effects& effects);
-  /// Turns to a directory that serves avatars, or answers the question with an error.
   void on_answer(const Answered& input, Effects& effects);
   void on_question(std::uint64_t token, const Answered& input, Effects& effects);
   void try_again(Effects& effects);
