@@ -183,7 +183,7 @@ test("an album's button pauses and resumes it, and another album needs no notice
   assert.deepEqual((await tour.call("look")).notices, []);
   await button(main, "Pause: Meadow").click();
   await until("it has paused", async () => !(await playback(page)).isPlaying);
-  await button(main, "Play").click();
+  await button(main, "Continue").click();
   await plays(page);
   await button(page, /^Open the player.*Elder/).waitFor();
   const shown = await tour.follow({ hash: pageOf("Wood"), labels: ["Play"] });
@@ -429,8 +429,9 @@ test("an album with a deleted photo stays a grid", async () => {
 test("the button of an artist who is playing pauses", async () => {
   const [ann] = await view("artists?music=true");
   await tour.follow({ hash: `#/item/${ann?.id}`, labels: ["Play"] });
+  await plays(page);
   await button(main, "Pause: Ann").click();
-  await button(main, "Play").waitFor();
+  await button(main, "Continue").waitFor();
 });
 
 test("a song that a playlist has already is added with a word", async () => {

@@ -18,7 +18,7 @@ const allBytesMax = 60_000;
 
 /** Of the library's classes. No other script or JSON has these names, so they can be shortened. */
 const privateMembers =
-  /^(actions|isOnTabs|placeAt|pageBox|menuBox|isStarting|tabCells|nowPlaying|showMenu|setOpen|openPlace|addGrid|addButtons|playButtons)$/;
+  /^(actions|isOnTabs|placeAt|pageBox|menuBox|isStarting|tabCells|nowPlaying|showMenu|setOpen|openPlace|addGrid|addButtons|playButtons|playText|whole|container|lettered|shelves|describe|addViewers|addRow|onHistoryBack|hero|stack|tabs|places|root|menu)$/;
 
 export function classicScript(entry: string, define?: Record<string, string>): string {
   const { outputFiles } = buildSync({

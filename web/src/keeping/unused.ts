@@ -49,7 +49,7 @@ export async function dropUnused(): Promise<void> {
   for (const [name, { at }] of Object.entries(stored.table<Use>("ahead")))
     if (Math.abs(Date.now() - at) > useLifeMs) stored.setEntry("ahead", name);
   const uses = Object.values(stored.table<Use>("ahead"));
-  const next = last ? jobsAhead(last.queue, last.place.seconds).map(({ item }) => item) : [];
+  const next = last ? jobsAhead(last.queue, last.seconds).map(({ item }) => item) : [];
   const near = next.concat(last ? songBehind(last.queue) : []);
   const queued = new Set([...namesFor(near), ...uses.flatMap(({ names }) => names)]);
   const isUsed = (name: string) => queued.has(name) || keptNames.peek().has(name);

@@ -24,6 +24,7 @@ import { freshMs } from "../player/film_lookahead";
 import { Chapters } from "../player_controls/film_chapters";
 import { unlockVideo } from "../player/film_element";
 import { asVersion, chosenVersions, VersionChoice } from "../player/film_versions";
+import { isRemote } from "../player/output";
 import "../player/way_back";
 import { go, replace, route, useKeptScroll } from "../state/router";
 import { hrefOf, tapped } from "../state/session";
@@ -168,7 +169,9 @@ function Streams({ item }: { item: Item }) {
 
 export function FilmScreen({ item }: { item: Item }) {
   const version = asVersion(item, chosenVersions.value[item.id]);
-  useEffect(() => prepareFilm(item), [item.id, version.id]);
+  // Whoever has played the film elsewhere meanwhile may have chosen other tracks.
+  const prepare = () => (isRemote.value ? undefined : prepareFilm(item));
+  useEffect(prepare, [item.id, version.id, item.playedAt, isRemote.value]);
   const fetchedAt = useMemo(Date.now, [item]);
   const handOver = () => (tapped.item = Date.now() - fetchedAt < freshMs ? item : undefined);
   const { positionMs, durationMs, channels = 0 } = version;

@@ -10,7 +10,7 @@ import { undoAtHome } from "../library/progress";
 import { useFresh } from "../library/use_fresh";
 import { queueOf } from "../play_rules/queue";
 import { playOne } from "../player/commands";
-import { isPlaying, output } from "../player/output";
+import { switchTo } from "../player/output";
 import { saveQueue } from "../player/saved_queue";
 import { movePlayerTo } from "../player/way_back";
 import { get, send, withQuery } from "../requests/client";
@@ -36,8 +36,7 @@ async function takeSavedQueue(home: string): Promise<void> {
     get<Item>(`${homePath(home)}/queue`),
     fetchAll({ home, view: "queue", isFresh: true }),
   ]);
-  const verb = isPlaying.peek() && items[0] ? "start" : "load";
-  await output.peek()[verb](queueOf(items, index), positionMs / 1000);
+  await switchTo(queueOf(items, index), positionMs / 1000);
 }
 
 async function goBack(home: string, { entry, undoes }: WayBack): Promise<void> {

@@ -29,7 +29,7 @@ import { Button } from "../ui/controls";
 import { BackButton, Failure, Heading, lazy, Loading, useTitle } from "../ui/states";
 import { PlayButtons } from "./lists";
 import { AlbumTracks, BookButton, hasSections, TopSongs } from "./music";
-import { homeWords, t } from "../words/words";
+import { homeWords, t, tAs } from "../words/words";
 
 const Picture = lazy(async () => (await import("../items/viewer")).Picture);
 const BookContents = lazy(async () => (await import("./book")).BookContents);
@@ -221,7 +221,7 @@ function Body({ item }: { item: Item }) {
   return (
     <Hero item={item}>
       <Button icon={mdiPlay} class="primary" onClick={() => playOne(item)}>
-        {t("Play")}
+        {item.positionMs && item.resumeFromMs ? tAs("playback", "Continue") : t("Play")}
       </Button>
     </Hero>
   );

@@ -14,6 +14,7 @@ import {
   mdiPlus,
   mdiShuffleVariant,
 } from "@mdi/js";
+import { computed } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import type { Item } from "../api/types";
 import { stored } from "../browser/storage";
@@ -40,20 +41,25 @@ import { locale, rich, t, tAs } from "../words/words";
 
 const FilmFilters = lazy(async () => (await import("./film_filters")).FilmFilters);
 
-/** Whether the player is within this container, and has not merely met one of its songs. */
-function isInPlayer(list: PagedList, { id }: Item): boolean {
-  const now = player.current.value;
-  if (!now) return false;
-  if (now.audiobook) return now.albumId === id;
-  // An artist or a genre lists albums, and a folder may list other folders.
-  const placesOf = (track: Item) => [track.id, track.albumId, track.parent];
-  const isMusic = (one: Item) =>
-    (one.kind === "audio" || one.kind === "container") && !one.audiobook;
-  const parts = list.firstPage().filter(isPlayable).filter(isMusic);
-  const queued = new Set(player.queue.value.entries.flatMap(({ item }) => placesOf(item)));
-  const isOwn = now.albumId === id || parts.some((one) => placesOf(now).includes(one.id));
-  return isOwn && parts.every((one) => queued.has(one.id));
+/** Whether the queue is this container as the page shows it: the same music in the same order. */
+function isInPlayer(list: PagedList, { id, audiobook }: Item): boolean {
+  const { entries, list: startedFrom = id } = player.queue.value;
+  if (audiobook) return player.current.value?.albumId === id;
+  const tracks = entries.map(({ item }) => item);
+  let [shown, matched] = [0, 0];
+  for (let part = list.at(0); part; part = list.at((shown += 1))) {
+    const before = matched;
+    // An artist or a genre lists albums, and a folder may list other folders.
+    while ([tracks[matched]?.albumId, tracks[matched]?.parent].includes(part.id)) matched += 1;
+    if (tracks[matched]?.id === part.id) matched += 1;
+    const isMusic = part.kind === "audio" || (part.kind === "container" && !part.audiobook);
+    if (matched === before && isMusic && isPlayable(part)) return false;
+  }
+  // Of a long list, only the pages that were fetched are compared.
+  return startedFrom === id && matched > 0 && (matched === tracks.length || shown !== list.total);
 }
+
+const isPastStart = computed(() => player.position.value > 0);
 
 interface PlayButtonsProps {
   list: PagedList;
@@ -66,9 +72,15 @@ interface PlayButtonsProps {
 export function PlayButtons({ list, item, isBegun }: PlayButtonsProps) {
   const isOwn = !!item && isInPlayer(list, item);
   const pauses = isOwn && player.isPlaying.value;
+  const first = list.at(0);
+  const isLeftWithin = isOwn && (player.queue.value.index > 0 || isPastStart.value);
+  // A long track has a place of its own.
+  const resumes =
+    isLeftWithin ||
+    (isBegun ?? (first?.kind === "audio" && !!first.resumeFromMs && !!first.positionMs));
   // The home knows where a book goes on, also after another app has played it.
   const play = () =>
-    pauses || (isOwn && !item.audiobook) ? player.toggle() : playAll(list.listing, list.at(0));
+    pauses || (isLeftWithin && !item.audiobook) ? player.toggle() : playAll(list.listing, first);
   // A shuffle leaves out audiobooks.
   const isBooks =
     item?.audiobook || (list.firstPage().every(({ audiobook }) => audiobook) && !!list.total);
@@ -80,7 +92,7 @@ export function PlayButtons({ list, item, isBegun }: PlayButtonsProps) {
         label={pauses ? `${t("Pause")}: ${shownTitle(item)}` : undefined}
         onClick={play}
       >
-        {pauses ? t("Pause") : isBegun ? tAs("playback", "Continue") : t("Play")}
+        {pauses ? t("Pause") : resumes ? tAs("playback", "Continue") : t("Play")}
       </Button>
       {!isBooks && (
         <Button icon={mdiShuffleVariant} onClick={() => shuffleAll(list.listing, list.total)}>

@@ -10,6 +10,7 @@ import { useLoad } from "../ui/use_load";
 import { FirstRows, Items, Row } from "../items/items";
 import { useList, type PagedList } from "../library/paged_list";
 import { TrackEditor } from "../items/track_editor";
+import { isBookBegun } from "../play_rules/chapters";
 import { playMix } from "../player/commands";
 import { hrefOf } from "../state/session";
 import { Button } from "../ui/controls";
@@ -74,7 +75,7 @@ export function AlbumTracks({ album, list }: { album: Item; list: PagedList }): 
 export function BookButton({ list, item }: { list: PagedList; item: Item }): JSX.Element {
   const tracks = entriesOf(list);
   useEffect(() => list.want(0, Math.max(0, tracks.length - 1)), [list, tracks.length]);
-  const isBegun = tracks.some((one) => one?.positionMs);
+  const isBegun = isBookBegun(tracks.filter((one) => !!one));
   return <PlayButtons list={list} item={item} isBegun={isBegun} />;
 }
 

@@ -36,6 +36,7 @@ import { SkipButton, UpNext } from "../player_controls/film_offers";
 import { SleepButton } from "../player_controls/output_controls";
 import { remote } from "../player/output";
 import { local } from "../player/player";
+import { wishFor } from "../player/remote";
 import { Trouble, useFilm } from "../player/film_stage";
 import { back, isRevisited, replace, route } from "../state/router";
 import { canPlayOn, hrefOf, signedIn } from "../state/session";
@@ -190,16 +191,15 @@ async function latestPlace(film: Film, item: Item, wasPaused: boolean): Promise<
 
 /** The film goes on at the same place on a TV, with the tracks that the person has chosen. */
 async function moveToTv(film: Film, item: Item): Promise<void> {
-  const { sound, subtitle, forcedOnly } = film.choices.peek();
-  const wasPaused = video.paused;
+  const wasPaused = !film.shouldPlay;
   video.pause();
   try {
-    const seconds = await latestPlace(film, item, wasPaused);
-    await playRemotely(item, {
-      positionMs: Math.round(Math.max(0, Math.min(seconds, film.duration - 1)) * 1000),
-      sound: sound === undefined ? undefined : `${sound + 1}`,
-      subtitles: forcedOnly ? "off" : subtitle === undefined ? undefined : `${subtitle + 1}`,
-    });
+    const place = await latestPlace(film, item, wasPaused);
+    const seconds = Math.max(0, Math.min(place, film.duration - 1));
+    await playRemotely(
+      item,
+      wishFor({ seconds, isPaused: wasPaused, tracks: film.choices.peek() }),
+    );
   } catch (error) {
     if (!wasPaused) togglePause();
     disconnect();
@@ -279,13 +279,24 @@ function useDoubleTap(film: Film) {
   return { jumped, sideOf, jumpsAt };
 }
 
-/** The query `from` names the second to start at. It is dropped, so that a reload continues. */
+/**
+ * The query `from` names the second to start at. Beside it, a TV hands over its pause and tracks.
+ * All are dropped, so that a reload continues.
+ */
 function useStart(item: Item) {
-  const [from] = useState(route.peek().query.from);
+  const [{ from, paused, sound, subtitle, forcedOnly }] = useState(route.peek().query);
   // An effect that waits for the paint could undo a step that the person has taken meanwhile.
   useLayoutEffect(() => void (from && replace(hrefOf(item, "watch"))), []);
-  const start = from ? Math.max(0, Number(from) || 0) : (item.positionMs ?? 0) / 1000;
-  return { start, isPaused: !from && isRevisited() };
+  const index = (text = "") => (/^\d+$/.test(text) ? Number(text) : undefined);
+  return {
+    start: from ? Math.max(0, Number(from) || 0) : (item.positionMs ?? 0) / 1000,
+    isPaused: from ? !!paused : isRevisited(),
+    tracks: {
+      sound: index(sound),
+      subtitle: index(subtitle),
+      forcedOnly: !!forcedOnly || undefined,
+    },
+  };
 }
 
 export function WatchScreen(props: { item: Item }) {

@@ -41,6 +41,11 @@ export function bookProgress(
   return { positionMs, durationMs };
 }
 
+/** Whether the home goes on in a book that has these files, and does not begin it anew. */
+export const isBookBegun = (files: Item[]): boolean =>
+  files.some(({ positionMs }) => positionMs) ||
+  (files.some(({ playCount }) => playCount) && !files.every(({ playCount }) => playCount));
+
 /** How long the files of the current book last that follow the current one in the queue. */
 export function laterPartsMs({ entries, index }: Queue<Item>): number {
   const book = entries[index]?.item.albumId;

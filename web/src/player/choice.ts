@@ -1,11 +1,12 @@
 // Which output is chosen, and how playback moves from one to another.
 
 import { batch, effect, untracked } from "@preact/signals";
-import { get, withQuery } from "../requests/client";
+import { get, withQuery, type Query } from "../requests/client";
 import type { Item, Playback } from "../api/types";
 import { stored } from "../browser/storage";
 import { isSlide } from "../library/contents";
 import { sequenceOf } from "../library/paged_list";
+import { only, type Playing } from "../play_rules/playing";
 import { complain, tell } from "../state/notices";
 import { chosenOutput } from "../state/preferences";
 import { go, replace, route } from "../state/router";
@@ -17,7 +18,7 @@ import * as player from "./player";
 import type { Output } from "./output_interface";
 import { Remote, type Target } from "./remote";
 import { openViewer } from "./slide_viewer";
-import { snapshot, undoably } from "./undo";
+import { undoably } from "./undo";
 import { t } from "../words/words";
 
 /** In `chosenOutput`: the person has left an output playing, and does not want to follow it. */
@@ -62,7 +63,8 @@ function moveSleep(from: Output, to: Output): void {
 /** If the target does not play, the source goes on. */
 async function move(source: Output, target: Remote): Promise<void> {
   const home = current.peek()?.home;
-  const { queue, seconds, isOn, tracks } = snapshot(source, (item) => item.home === home);
+  const playing = only(source.playing(), (item) => item.home === home);
+  const { queue, seconds } = playing;
   const wasPlaying = isPlaying.peek();
   const isHeardHere = source === player.local && state.peek() === "playing";
   const cues =
@@ -70,11 +72,10 @@ async function move(source: Output, target: Remote): Promise<void> {
   const handOver = (): void => void (remote.peek() && source.pause());
   const timer = cues ? setTimeout(handOver, cueMs) : undefined;
   if (wasPlaying && !cues) source.pause();
-  target.repeat.value = source.repeat.peek();
+  const later = { ...playing, seconds: seconds + (source.speed.peek() * cueMs) / 1000 };
   const started = cues
-    ? target.startLater(queue, seconds + (source.speed.peek() * cueMs) / 1000, cueMs - orderMs)
-    : queue.entries.length > 0 &&
-      target.start(queue, seconds, { ...tracks, ...(!isOn && { paused: true }) });
+    ? target.startLater(later, cueMs - orderMs)
+    : queue.entries.length > 0 && target.take(playing);
   use(target);
   try {
     await started;
@@ -116,37 +117,37 @@ export async function playOn(target: Target, play?: () => unknown): Promise<void
 export async function playHere(play?: () => unknown): Promise<void> {
   const [source, item] = [remote.peek(), current.peek()];
   if (!source) return void (await play?.());
-  const { queue, seconds, isOn } = snapshot(source, ({ kind }) => kind === "audio");
+  const playing = source.playing();
   const moves = !play && item && !item.missing;
   const takesOver = moves || (item && source.playback.peek()?.own);
   if (takesOver) release(source);
   batch(() => {
     use(undefined);
-    if (!moves || item.kind !== "audio") return;
-    player.local.setRepeat(source.repeat.peek());
-    (isOn ? player.start : player.load)(queue, seconds);
+    if (moves && item.kind === "audio") player.take(only(playing, ({ kind }) => kind === "audio"));
   });
   if (takesOver) moveSleep(source, player.local);
-  if (moves && item.kind !== "audio") continueShowing(source, item);
+  if (moves && item.kind !== "audio") continueShowing(playing, item);
   await play?.();
 }
 
-/** Goes on here with the film or the slide show of `source`, whose current entry is `item`. */
-function continueShowing(source: Remote, item: Item): void {
-  const { queue, isOn } = snapshot(source, isSlide);
+/** Goes on here with the film or the slide show that is `playing`, whose current entry is `item`. */
+function continueShowing(playing: Playing, item: Item): void {
+  const { seconds, isPaused, tracks } = playing;
+  const { queue } = only(playing, isSlide);
   const slides = queue.entries.map((entry) => entry.item);
   const isShortClip = item.role === "clip" && (item.durationMs ?? 0) <= shortClipMs;
   const isShow = item.kind === "image" || (isShortClip && slides.length > 1);
   closeDialogs();
-  if (isShow) openViewer(sequenceOf(slides), queue.index, isOn);
-  else show(item, source.position.peek());
+  // A track's number holds for one version. The home knows the choice for whichever plays here.
+  const start = { from: seconds, paused: isPaused || undefined, ...(!item.versions && tracks) };
+  if (isShow) openViewer(sequenceOf(slides), queue.index, !isPaused);
+  else show(item, start);
 }
 
-/** Opens a film at `seconds`, or a photo, on this device. */
-export function show(item: Item, seconds?: number): void {
+/** Opens a film or a photo on this device. `start` is the query of the film's player. */
+export function show(item: Item, start: Query = {}): void {
   unlockVideo();
-  if (item.kind === "video") go(withQuery(hrefOf(item, "watch"), { from: seconds }));
-  else go(hrefOf(item));
+  go(item.kind === "video" ? withQuery(hrefOf(item, "watch"), start) : hrefOf(item));
 }
 
 /** Chooses this device, and lets the output play on. */

@@ -1,7 +1,14 @@
 // Turns what a person taps into a queue on the chosen output. The home says what an item queues.
 
 import type { ApiError, Query } from "../requests/client";
-import { childrenOf, fetchAll, fetchPage, fetchQueue, type Listing } from "../requests/library";
+import {
+  childrenOf,
+  fetchAll,
+  fetchPage,
+  fetchQueue,
+  isMusicView,
+  type Listing,
+} from "../requests/library";
 import type { Item } from "../api/types";
 import { parseRoute } from "../state/route";
 import { isPlayable, isSlide } from "../library/contents";
@@ -35,7 +42,8 @@ const isSong = (item: Item) => isTrack(item) && !item.audiobook;
 let wish = 0;
 
 /** The music in and below a list, and the index at which Play starts. */
-async function tracksOf(listing: Listing, query?: Query, isWanted = isTrack) {
+async function tracksOf(listing: Listing, query?: Query, onlySongs = isMusicView(listing)) {
+  const isWanted = onlySongs ? isSong : isTrack;
   const { items, index } = await fetchQueue(listing, { kind: "audio", limit: tracksMax, ...query });
   const tracks = items.filter(isWanted);
   if (tracks.length === 0) throw new Error(noMusic);
@@ -135,7 +143,9 @@ export async function playRemotely({ home, id }: Pick<Item, "home" | "id">, more
 /** Plays the music in and below a list. `first` is its first entry, if that is known. */
 export async function playAll(listing: Listing, first?: Item): Promise<void> {
   const { home, parent, sort } = listing;
-  if (player.isRemote.value && parent && !sort) return playRemotely({ home, id: parent });
+  const place = first?.kind === "audio" && !first.audiobook && first.resumeFromMs;
+  if (player.isRemote.value && parent && !sort)
+    return playRemotely({ home, id: parent }, place ? { positionMs: first.positionMs } : undefined);
   if (first && isSong(first)) return playInQueueOf(listing, first);
   const mine = (wish += 1);
   prepare();
@@ -235,7 +245,7 @@ export function shuffleAll(listing: Listing, total = 0): Promise<void> {
   prepare();
   return undoably(async () => {
     const drawn = total > tracksMax ? await sample(listing, total) : [];
-    const tracks = drawn.length > 0 ? drawn : (await tracksOf(listing, {}, isSong)).tracks;
+    const tracks = drawn.length > 0 ? drawn : (await tracksOf(listing, {}, true)).tracks;
     const first = Math.floor(Math.random() * tracks.length);
     if (mine === wish) await player.start(shuffle(queueOf(tracks, first, listing.parent)));
   });

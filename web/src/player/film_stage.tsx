@@ -3,6 +3,7 @@
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { fetchItem } from "../requests/library";
 import type { Item } from "../api/types";
+import type { Tracks } from "../play_rules/playing";
 import { useLoad } from "../ui/use_load";
 import { Failure, Loading } from "../ui/states";
 import { Film } from "./film";
@@ -17,13 +18,15 @@ interface StageOptions {
   /** In seconds. */
   start?: number;
   isPaused?: boolean;
+  tracks?: Tracks;
   hasControls?: boolean;
   /** A silent film lets the music play on. */
   isSilent?: boolean;
 }
 
 /** The film plays for as long as the element that gets `stage` is on the screen. */
-export function useFilm(item: Item, { start = 0, isPaused, hasControls, isSilent }: StageOptions) {
+export function useFilm(item: Item, options: StageOptions) {
+  const { start = 0, isPaused, tracks, hasControls, isSilent } = options;
   const stage = useRef<HTMLDivElement>(null);
   const [film] = useState(() => new Film(item, start));
   useLayoutEffect(() => {
@@ -36,7 +39,7 @@ export function useFilm(item: Item, { start = 0, isPaused, hasControls, isSilent
     const unsubscribe = player.isPlaying.subscribe((isOn) => isOn && !isSilent && video.pause());
     if (!isSilent) keepDelayFor(item);
     film.shouldPlay = !isPaused;
-    film.play();
+    film.play(tracks);
     return () => {
       unsubscribe();
       film.close();

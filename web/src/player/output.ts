@@ -30,6 +30,11 @@ export const chapter = computed(
 );
 
 export const start = async (next: Queue<Item>): Promise<void> => output.value.start(next);
+/** Goes on at `seconds` of another queue, and keeps the rest of what is playing. */
+export async function switchTo(queue: Queue<Item>, seconds = 0): Promise<void> {
+  const isPaused = !isPlaying.peek() || queue.entries.length === 0;
+  await output.peek().take({ queue, repeat: repeat.peek(), seconds, isPaused });
+}
 export const edit = async (change: Change): Promise<void> => output.value.edit(change);
 export const resume = (): void => output.value.resume();
 export const pause = (): void => output.value.pause();

@@ -3,6 +3,7 @@
 import type { ReadonlySignal } from "@preact/signals";
 import type { Item } from "../api/types";
 import type { DeckState } from "./deck";
+import type { Playing } from "../play_rules/playing";
 import type { Entry, Queue, Repeat } from "../play_rules/queue";
 
 /** When the sleep timer pauses: at a time as `Date.now()` counts it, or when that has ended. */
@@ -26,8 +27,10 @@ export interface Output {
   sleep: ReadonlySignal<Sleep>;
   /** Replaces the queue, and plays its current entry. */
   start(queue: Queue<Item>, seconds?: number): void | Promise<void>;
-  /** As `start`, but paused. */
-  load(queue: Queue<Item>, seconds?: number): void | Promise<void>;
+  /** What it plays at this moment. */
+  playing(): Playing;
+  /** Replaces all that it plays. */
+  take(playing: Playing): void | Promise<void>;
   /**
    * Changes the queue. Playback is interrupted only if the current entry has gone. `change` is
    * called again if somebody else was faster, so it must name entries, and not their indices.

@@ -12,12 +12,13 @@ import { copyOf, openCopy } from "../store/copies";
 import { Deck, type DeckEvents, type DeckState } from "./deck";
 import { loudnessFactor } from "../play_rules/loudness";
 import type { Change, Output } from "./output_interface";
+import type { Playing } from "../play_rules/playing";
 import { following, queueOf, type Entry, type Queue, type Repeat } from "../play_rules/queue";
 import { chapterEndPassed, fallAsleep, isAsleep, sleep, sleepsAtEnd } from "./sleep";
 import { t } from "../words/words";
 
 export const queue = signal<Queue<Item>>(queueOf([]));
-const repeat = signal<Repeat>("off");
+export const repeat = signal<Repeat>("off");
 export const state = signal<DeckState>("paused");
 export const position = signal(0);
 const duration = signal(0);
@@ -238,7 +239,7 @@ export function load(next: Queue<Item>, seconds?: number): void {
   });
 }
 
-export function start(next: Queue<Item>, seconds?: number): void {
+function start(next: Queue<Item>, seconds?: number): void {
   batch(() => {
     load(next, seconds);
     active.play();
@@ -271,15 +272,26 @@ export function deckForReceiver(): Deck {
 
 export const pause = () => active.pause();
 
-/** The signal `position` is up to a quarter of a second behind this. */
-export function exactPosition(): number {
-  active.readTime();
-  return active.position;
+export function playing(): Playing {
+  const seconds = position.peek() >= (duration.peek() || Infinity) ? 0 : position.peek();
+  return { queue: queue.peek(), repeat: repeat.peek(), seconds, isPaused: !isPlaying.peek() };
+}
+
+export function take(next: Playing): void {
+  batch(() => {
+    repeat.value = next.repeat;
+    (next.isPaused ? load : start)(next.queue, next.seconds);
+  });
 }
 
 export const local: Output = {
   ...{ queue, repeat, state, position, duration, speed, isConverted, seeks, sleep },
-  ...{ start, load, edit, pause },
+  ...{ start, take, edit, pause },
+  playing() {
+    // The signal `position` is up to a quarter of a second behind the element.
+    active.readTime();
+    return playing();
+  },
   volume: computed(() => Number(volume.value) || 0),
   jump: (entry) => jump(queue.value.entries.indexOf(entry)),
   resume: () => active.play(),

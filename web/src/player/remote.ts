@@ -8,6 +8,7 @@ import { rereadWhenSaved } from "../library/changes";
 import { complain } from "../state/notices";
 import type { DeckState } from "./deck";
 import type { Change, Output, Sleep } from "./output_interface";
+import type { Playing, Tracks } from "../play_rules/playing";
 import { placeOf, type Entry, type Queue, type Repeat } from "../play_rules/queue";
 import { fieldsOf, isStale, RemoteQueue, triesMax } from "./remote_queue";
 
@@ -25,6 +26,19 @@ const states: Partial<Record<Playback["state"], DeckState | "gone">> = {
 };
 
 const inMs = (seconds: number): number => Math.round(seconds * 1000);
+
+/** The home's routes for outputs count tracks from 1. */
+const numbersOf = ({ sound, subtitle, forcedOnly }: Tracks = {}) => ({
+  sound: sound === undefined ? undefined : `${sound + 1}`,
+  subtitles: forcedOnly ? "off" : subtitle === undefined ? undefined : `${subtitle + 1}`,
+});
+
+/** What the home's route that plays needs, beside a queue. */
+export const wishFor = ({ seconds, isPaused, tracks }: Omit<Playing, "queue" | "repeat">) => ({
+  positionMs: inMs(seconds),
+  ...numbersOf(tracks),
+  ...(isPaused && { paused: true }),
+});
 
 export class Remote implements Output {
   /** The home's last report. */
@@ -117,9 +131,9 @@ export class Remote implements Output {
   }
 
   /** Has the output fetch its place while it is paused, and resumes it after `delayMs`. */
-  async startLater(next: Queue<Item>, seconds: number, delayMs: number): Promise<void> {
+  async startLater(next: Playing, delayMs: number): Promise<void> {
     const due = new Promise((go) => setTimeout(go, delayMs));
-    const cued = this.start(next, seconds, { paused: true });
+    const cued = this.take({ ...next, isPaused: true });
     this.expect("loading");
     const resume = (): Promise<Playback> => {
       // The person may have paused meanwhile, or have chosen another output.
@@ -129,8 +143,29 @@ export class Remote implements Output {
     await this.order(Promise.all([cued, due]).then(resume));
   }
 
-  load(next: Queue<Item>, seconds?: number): Promise<void> {
-    return next.entries.length > 0 ? this.start(next, seconds, { paused: true }) : this.stop();
+  playing(): Playing {
+    this.tick();
+    const { soundNumber, subtitleNumber } = this.playback.peek() ?? {};
+    const position = this.position.peek();
+    return {
+      queue: this.queue.peek(),
+      repeat: this.repeat.peek(),
+      // The home refuses a place at the end, where a queue that has finished stands.
+      seconds: position >= (this.duration.peek() || Infinity) ? 0 : position,
+      isPaused: this.state.peek() === "paused",
+      tracks: {
+        sound: soundNumber ? soundNumber - 1 : undefined,
+        subtitle: subtitleNumber ? subtitleNumber - 1 : undefined,
+        forcedOnly: subtitleNumber === 0 || undefined,
+      },
+    };
+  }
+
+  take(next: Playing): Promise<void> {
+    this.repeat.value = next.repeat;
+    return next.queue.entries[0]
+      ? this.start(next.queue, next.seconds, wishFor(next))
+      : this.stop();
   }
 
   async edit(change: Change): Promise<void> {
@@ -138,7 +173,7 @@ export class Remote implements Output {
     const isEmpty = (): boolean => this.queue.peek().entries.length === 0;
     for (let tries = 1; isEmpty(); tries += 1) {
       const found = await get<Playback>(`${this.path}?after=0`);
-      this.take(found);
+      this.report(found);
       if (found.length > 0 || !isEmpty()) break;
       const next = change(this.queue.peek());
       if (next.entries.length === 0) return;
@@ -211,9 +246,9 @@ export class Remote implements Output {
     this.tell("PUT", "sleep", { afterMs, afterChapter, afterTrack });
   }
 
-  /** Chooses a film's sound or subtitles by their numbers from 1, or "off". */
-  chooseTracks(wish: { sound?: string; subtitles?: string }): void {
-    this.tell("POST", "tracks", wish);
+  /** The home also remembers the choice. */
+  chooseTracks(tracks: Tracks): void {
+    this.tell("POST", "tracks", numbersOf(tracks));
   }
 
   setSubtitleStyle(style: SubtitleStyle): Promise<void> {
@@ -227,7 +262,7 @@ export class Remote implements Output {
   private async order(answer: Promise<Playback>): Promise<void> {
     this.orders += 1;
     try {
-      this.take(await answer);
+      this.report(await answer);
     } finally {
       this.orders -= 1;
       this.show();
@@ -245,7 +280,7 @@ export class Remote implements Output {
   }
 
   /** Answers overtake each other. One to a question `askedAt` after the last report is newer. */
-  private take(playback: Playback, askedAt = 0): void {
+  private report(playback: Playback, askedAt = 0): void {
     const last = this.playback.peek();
     if (last && playback.version < last.version && askedAt < this.reportedAt) return;
     this.reportedAt = Date.now();
@@ -296,7 +331,7 @@ export class Remote implements Output {
       const answer = await request(`${this.path}?after=${after}`, { patienceMs: pollPatienceMs });
       const playback = (await answer.json()) as Playback;
       if (round !== this.round) return;
-      this.take(playback, askedAt);
+      this.report(playback, askedAt);
       if (this.isWatched) void this.poll(playback.version);
     } catch (error) {
       if (round !== this.round) return;

@@ -136,8 +136,10 @@ export class RemoteQueue {
     const queued = new Set(entries);
     const unshuffled =
       order && [...new Set([...order, ...entries])].filter((one) => queued.has(one));
-    // A mix goes on until another queue has replaced it.
-    const isEndless = last.isEndless && entries.some((entry) => entry === last.entries.at(-1));
-    this.adopt({ entries, index: page.index, unshuffled, isEndless }, page.revision);
+    // The home tells neither of these, and they hold until another queue has replaced this one.
+    const isSame = entries.some((entry) => entry === last.entries.at(-1));
+    const isEndless = last.isEndless && isSame;
+    const list = isSame && queued.has(last.entries[0] as Entry<Item>) ? last.list : undefined;
+    this.adopt({ entries, index: page.index, unshuffled, isEndless, list }, page.revision);
   }
 }

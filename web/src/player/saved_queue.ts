@@ -16,6 +16,7 @@ import { keepsLoaded, withMarks } from "../store/keeps";
 import { markQueueSaved, readQueue, storeQueue } from "../store/queue";
 import { isRemote } from "./output";
 import * as player from "./player";
+import type { Playing } from "../play_rules/playing";
 import { queueOf, type Queue } from "../play_rules/queue";
 import { adoptUndoably } from "./undo";
 import { t } from "../words/words";
@@ -42,10 +43,10 @@ const mayAdopt = signal(false);
 
 function keepInStore(): void {
   if (!isSignedIn.peek()) return;
-  const place = { seconds: player.position.peek(), home: queueHome, changed, isUnsaved };
+  const saving = { home: queueHome, changed, isUnsaved };
   // The next change, or the store's return, tries again.
-  storeQueue(player.queue.peek(), place).then(
-    () => place.isUnsaved && announce(""),
+  storeQueue(player.playing(), saving).then(
+    () => saving.isUnsaved && announce(""),
     () => {},
   );
 }
@@ -57,12 +58,13 @@ function noteChange(): void {
   keepInStore();
 }
 
-function take(queue: Queue<Item>, seconds: number): void {
+function take(playing: Playing): void {
+  const { queue, seconds } = playing;
   const item = queue.entries[queue.index]?.item;
   // This place is saved already, and would undo a later one if it were dated anew.
   if (item?.resumeFromMs !== undefined) item.positionMs = placeAt(item, seconds) * 1000;
   isAdopting = true;
-  player.load(queue, seconds);
+  player.take(playing);
   isAdopting = false;
 }
 
@@ -78,11 +80,10 @@ async function restore(isOfOpenTab = false): Promise<void> {
     !isSignedIn.peek()
   )
     return;
-  const { queue, place } = found;
-  for (const entry of queue.entries) entry.item = withMarks(entry.item);
-  take(queue, place.seconds);
-  [queueHome, changed] = [place.home, place.changed];
-  isUnsaved = place.isUnsaved && (!isOfOpenTab || isOffline.peek());
+  for (const entry of found.queue.entries) entry.item = withMarks(entry.item);
+  take(found);
+  [queueHome, changed] = [found.home, found.changed];
+  isUnsaved = found.isUnsaved && (!isOfOpenTab || isOffline.peek());
 }
 
 const announce = shareChanges("queue", () => restore(true));
@@ -158,6 +159,18 @@ async function entriesOf({ home, childCount, durationMs, index = 0 }: Item): Pro
   return fetchAll(listing);
 }
 
+/** The home keeps only the order that plays. If that is the order of `own`, the rest stays too. */
+function renewed(own: Queue<Item>, tracks: Item[], index: number): Queue<Item> {
+  const { entries } = own;
+  if (
+    tracks.length !== entries.length ||
+    entries.some(({ item }, at) => item.id !== tracks[at]?.id)
+  )
+    return queueOf(tracks, index);
+  entries.forEach((entry, at) => (entry.item = tracks[at] ?? entry.item));
+  return { ...own, entries: [...entries], index };
+}
+
 async function adopt(): Promise<void> {
   const home = player.current.peek()?.home ?? homeId.peek();
   const before = player.queue.peek();
@@ -167,6 +180,8 @@ async function adopt(): Promise<void> {
   const saved = await get<Item>(`${homePath(home)}/queue`);
   if (saved.playedAt === knownChange) return;
   const items = await entriesOf({ ...saved, home });
+  // After a reload, the home may answer before the store's queue is in the player.
+  const stored = before.entries[0] ? undefined : await readQueue().catch(() => undefined);
   if (!isIdle()) return;
   knownChange = saved.playedAt;
   const playing = items[saved.index ?? 0];
@@ -180,12 +195,10 @@ async function adopt(): Promise<void> {
       one.positionMs &&
       Date.parse(one.playedAt ?? "") > Date.parse(saved.playedAt ?? "") + freshMs,
   );
-  adoptUndoably(() =>
-    take(
-      queueOf(tracks, playing ? tracks.indexOf(later ?? playing) : 0),
-      ((later ?? saved).positionMs ?? 0) / 1000,
-    ),
-  );
+  const own = stored ?? player.playing();
+  const index = playing ? tracks.indexOf(later ?? playing) : 0;
+  const seconds = ((later ?? saved).positionMs ?? 0) / 1000;
+  adoptUndoably(() => take({ ...own, queue: renewed(own.queue, tracks, index), seconds }));
   if (!mayAdopt.peek()) return;
   changed = momentNow();
   keepInStore();
@@ -204,7 +217,7 @@ async function begin(): Promise<void> {
   const before = changed;
   const patience = new Promise((go) => setTimeout(go, homePatienceMs));
   const found = await readQueue().catch(() => undefined);
-  if (!found?.place.isUnsaved) mayAdopt.value = true;
+  if (!found?.isUnsaved) mayAdopt.value = true;
   if (found && mayAdopt.peek()) await unlessOffline(patience);
   if (changed === before) await restore().catch(() => {});
   mayAdopt.value = true;
@@ -225,7 +238,7 @@ export function keepQueueAtHome(): void {
   let wasPlaying = false;
   let ticks = 0;
   effect(() => {
-    void [player.queue.value, player.isPlaying.value, player.seeks.value];
+    void [player.queue.value, player.repeat.value, player.isPlaying.value, player.seeks.value];
     if (isFirst || isAdopting) return;
     untracked(noteChange);
     if (wasPlaying && !player.isPlaying.peek()) untracked(player.savePlace);

@@ -3,7 +3,8 @@
 import { computed, signal } from "@preact/signals";
 import type { Item } from "../api/types";
 import { stored } from "../browser/storage";
-import { removeAll, type Queue } from "../play_rules/queue";
+import { only, type Playing } from "../play_rules/playing";
+import type { Queue } from "../play_rules/queue";
 import { notice, offerUndo, tell } from "../state/notices";
 import { t } from "../words/words";
 import { output } from "./output";
@@ -11,43 +12,11 @@ import type { Output } from "./output_interface";
 import * as player from "./player";
 import { Remote } from "./remote";
 
-interface Snapshot {
-  queue: Queue<Item>;
-  seconds: number;
-  isOn: boolean;
-  /** What a TV needs to go on with a film's sound and subtitles. */
-  tracks?: object;
-}
-
-function tracksOf(source: Output): object | undefined {
-  const { soundNumber, subtitleNumber } =
-    (source instanceof Remote && source.playback.peek()) || {};
-  if (subtitleNumber === undefined) return undefined;
-  return {
-    sound: soundNumber ? `${soundNumber}` : undefined,
-    subtitles: `${subtitleNumber || "off"}`,
-  };
-}
-
-/** What `source` plays at this moment, without the entries that `fits` refuses. */
-export function snapshot(source: Output, fits: (item: Item) => boolean = () => true): Snapshot {
-  if (source instanceof Remote) source.tick();
-  const whole = source.queue.peek();
-  const unfit = whole.entries.filter(({ item }) => item.missing || !fits(item));
-  const queue: Queue<Item> = removeAll(whole, unfit);
-  const isOn = source.state.peek() !== "paused";
-  if (queue.entries[queue.index] !== whole.entries[whole.index]) return { queue, seconds: 0, isOn };
-  const seconds = source === player.local ? player.exactPosition() : source.position.peek();
-  // The home refuses a place at the end, where a queue that has finished stands.
-  const isOver = seconds >= (source.duration.peek() || Infinity);
-  return { queue, seconds: isOver ? 0 : seconds, isOn, tracks: tracksOf(source) };
-}
-
-const lost = signal<(Snapshot & { on: Output }) | undefined>(undefined);
+const lost = signal<(Playing & { on: Output }) | undefined>(undefined);
 export const canBringBack = computed(() => lost.value?.on === output.value);
 
 /** Commands that overlap, as those of a double tap do, are undone together. */
-let change: { on: Output; commands: number; before?: Snapshot } | undefined;
+let change: { on: Output; commands: number; before?: Playing } | undefined;
 
 const idsOf = ({ entries }: Queue<Item>): string =>
   entries.flatMap(({ item }) => (item.missing ? [] : item.id)).join();
@@ -75,7 +44,7 @@ export async function undoably(command: () => unknown, to?: Output): Promise<voi
   mine.commands += 1;
   try {
     if (on instanceof Remote) await on.known();
-    mine.before ??= snapshot(on);
+    mine.before ??= only(on.playing());
     await command();
   } finally {
     mine.commands -= 1;
@@ -91,7 +60,7 @@ export async function undoably(command: () => unknown, to?: Output): Promise<voi
 }
 
 /** Keeps `before` for `bringBack` if it has been replaced, and returns whether. */
-function keep(before: Snapshot, on: Output): boolean {
+function keep(before: Playing, on: Output): boolean {
   const was = idsOf(before.queue);
   if (!was || was === idsOf(on.queue.peek()) || on !== output.peek()) return false;
   lost.value = { ...before, on };
@@ -106,7 +75,7 @@ function announce({ entries }: Queue<Item>, hasTold = false): void {
 
 /** `take` loads another device's queue. A page that merely follows that device stays silent. */
 export function adoptUndoably(take: () => void): void {
-  const before = snapshot(player.local);
+  const before = only(player.playing());
   const isOwn = stored.get("adopted-queue") !== sumOf(before.queue);
   take();
   const now = player.queue.peek();
@@ -126,12 +95,9 @@ export function adoptUndoably(take: () => void): void {
 export async function bringBack(): Promise<void> {
   const last = lost.peek();
   if (!last || !canBringBack.peek()) throw new Error(t("That queue was on another device."));
-  const { on, queue, seconds, isOn, tracks } = last;
   await undoably(async () => {
-    if (on instanceof Remote)
-      await on.start(queue, seconds, { ...tracks, ...(!isOn && { paused: true }) });
-    else (isOn ? player.start : player.load)(queue, seconds);
+    await last.on.take(last);
     lost.value = undefined;
     tell(t("The last queue is back."));
-  }, on);
+  }, last.on);
 }

@@ -60,7 +60,7 @@ export async function movePlayerTo({ item, seconds }: Place): Promise<void> {
   if (workOf(film.peek()) === workOf(item)) video.currentTime = seconds;
   else if (index < 0 || workOf(player.current.peek()) !== workOf(item)) return;
   else if (index === queue.index) output.seek(seconds);
-  else await output[player.isPlaying.peek() ? "start" : "load"]({ ...queue, index }, seconds);
+  else await player.switchTo({ ...queue, index }, seconds);
 }
 
 function offerWayBack(place: Place, now: Place): void {

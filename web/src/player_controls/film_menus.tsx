@@ -3,10 +3,12 @@
 import { mdiMinus, mdiPlus } from "@mdi/js";
 import { Fragment, type ComponentChildren } from "preact";
 import { useEffect, useId, useState } from "preact/hooks";
-import { isOffline, send } from "../requests/client";
-import { homePath, linkSecret } from "../requests/library";
-import type { Item, Languages, SubtitleStyle } from "../api/types";
+import { isOffline } from "../requests/client";
+import { linkSecret } from "../requests/library";
+import type { Item, SubtitleStyle } from "../api/types";
 import { soundName, subtitleName, subtitlesOf, type TrackName } from "../text/film_format";
+import { record } from "../library/outbox";
+import type { Tracks } from "../play_rules/playing";
 import { complain } from "../state/notices";
 import { limitNamed, qualityNames, subtitleSize } from "../state/preferences";
 import { Button, Select } from "../ui/controls";
@@ -59,16 +61,6 @@ function Options({ legend, names, chosen, onChoose, isAbsent }: OptionsProps) {
   );
 }
 
-/** The home replaces both languages at once, so changes go one after the other. */
-let lastChange: Promise<unknown> = Promise.resolve();
-
-function remember(item: Item, change: Languages): void {
-  if (linkSecret) return;
-  const languages = (item.languages = { ...item.languages, ...change });
-  const path = `${homePath(item.home)}/languages`;
-  lastChange = lastChange.then(() => send("PUT", path, languages)).catch(complain);
-}
-
 interface StyleProps extends SubtitleStyle {
   onChange: (style: SubtitleStyle) => void;
 }
@@ -119,27 +111,15 @@ interface TracksProps {
   /** Tracks count from 0. Subtitles that are off are -1. */
   sound: number | undefined;
   subtitle: number;
-  onSound: (at: number) => void;
-  onSubtitle: (at: number) => void;
+  onChoose: (tracks: Tracks) => void;
   /** Set if the home cannot be asked: the tracks that this device has, beside text subtitles. */
   here?: { sound?: number; subtitle: number };
   /** The style of subtitles that are text, where it can be changed. */
   children?: ComponentChildren;
 }
 
-function Tracks({ item, sound, subtitle, onSound, onSubtitle, here, children }: TracksProps) {
+function TrackOptions({ item, sound, subtitle, onChoose, here, children }: TracksProps) {
   const [sounds, subtitles] = [item.sounds ?? [], subtitlesOf(item)];
-  const chooseSound = (at: number) => {
-    const { languageTag, commentary } = sounds[at] ?? {};
-    if (languageTag && !commentary) remember(item, { sound: languageTag });
-    onSound(at);
-  };
-  const chooseSubtitle = (at: number) => {
-    const track = subtitles[at];
-    if (!track || track.forced) remember(item, { subtitles: undefined });
-    else if (track.languageTag) remember(item, { subtitles: track.languageTag });
-    onSubtitle(at);
-  };
   const off: TrackName = [
     t("Off"),
     subtitles.some((one) => one.forced) ? t("Forced lines appear") : "",
@@ -151,7 +131,7 @@ function Tracks({ item, sound, subtitle, onSound, onSubtitle, here, children }: 
           legend={t("Sound")}
           names={sounds.map(soundName)}
           chosen={sound}
-          onChoose={chooseSound}
+          onChoose={(at) => onChoose({ sound: at })}
           isAbsent={(at) => !!here && at !== here.sound}
         />
       )}
@@ -160,7 +140,7 @@ function Tracks({ item, sound, subtitle, onSound, onSubtitle, here, children }: 
           legend={t("Subtitles")}
           names={[off, ...subtitles.map(subtitleName)]}
           chosen={subtitle + 1}
-          onChoose={(at) => chooseSubtitle(at - 1)}
+          onChoose={(at) => onChoose({ subtitle: at ? at - 1 : undefined, forcedOnly: !at })}
           isAbsent={(at) =>
             !!here && at > (item.subtitles?.length ?? 0) && at - 1 !== here.subtitle
           }
@@ -177,14 +157,17 @@ export function TrackMenu({ film, item }: { film: Film; item: Item }) {
   const [{ plan }, choices] = [film.status.value, film.choices.value];
   const planned = plan?.subtitles?.track ?? -1;
   const isOff = choices.forcedOnly || subtitlesOf(item)[planned]?.forced;
+  const choose = (tracks: Tracks) => {
+    if (!linkSecret) record(item, ["PUT", "tracks"], tracks).catch(complain);
+    film.play(tracks);
+  };
   return (
-    <Tracks
+    <TrackOptions
       item={item}
       here={isCutOff(film) ? { sound: plan?.sound?.track, subtitle: planned } : undefined}
       sound={(isCutOff(film) ? undefined : choices.sound) ?? plan?.sound?.track}
       subtitle={choices.subtitle ?? (isOff ? -1 : planned)}
-      onSound={(sound) => film.play({ sound })}
-      onSubtitle={(at) => film.play({ subtitle: at < 0 ? undefined : at, forcedOnly: at < 0 })}
+      onChoose={choose}
     >
       <Style
         sizePercent={Number(subtitleSize.value)}
@@ -195,7 +178,7 @@ export function TrackMenu({ film, item }: { film: Film; item: Item }) {
         }}
       />
       <CurrentLines />
-    </Tracks>
+    </TrackOptions>
   );
 }
 
@@ -220,19 +203,16 @@ function RemoteTrackMenu() {
   const [wish, setWish] = useState<{ sound?: number; subtitle?: number }>({});
   useEffect(() => setWish({}), [item?.id, soundNumber, subtitleNumber, playback?.error]);
   if (!item) return <Dialog title={t("Sound and subtitles")}>{t("Nothing is playing.")}</Dialog>;
-  const onSound = (sound: number) => {
-    setWish({ ...wish, sound });
-    output?.chooseTracks({ sound: `${sound + 1}` });
-  };
-  const onSubtitle = (subtitle: number) => {
-    setWish({ ...wish, subtitle });
-    output?.chooseTracks({ subtitles: `${subtitle + 1 || "off"}` });
+  const choose = (tracks: Tracks) => {
+    const { sound, subtitle = -1 } = tracks;
+    setWish({ ...wish, ...(sound === undefined ? { subtitle } : { sound }) });
+    output?.chooseTracks(tracks);
   };
   const chosen = { sound: Math.max(0, soundNumber - 1), subtitle: subtitleNumber - 1, ...wish };
   return (
-    <Tracks item={item} {...chosen} onSound={onSound} onSubtitle={onSubtitle}>
+    <TrackOptions item={item} {...chosen} onChoose={choose}>
       {playback?.subtitleStyle && <RemoteStyle style={playback.subtitleStyle} />}
-    </Tracks>
+    </TrackOptions>
   );
 }
 

@@ -31,7 +31,7 @@ import { plural, t, tAs } from "../words/words";
 type Entries = Entry<Item>[];
 
 const playNext = (some: Entries): Promise<void> => player.edit((queue) => moveNext(queue, some));
-const clear = (): Promise<void> => undoably(() => player.output.value.load(queueOf([])));
+const clear = (): Promise<void> => undoably(() => player.switchTo(queueOf([])));
 
 async function remove(some: Entries): Promise<void> {
   const [on, before] = [player.output.value, player.queue.value];

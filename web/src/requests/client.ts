@@ -244,7 +244,7 @@ export async function send<T = unknown>(method: string, path: string, body?: unk
   return answer<T>(await request(path, { method, body }));
 }
 
-export type Query = Record<string, string | number | undefined>;
+export type Query = Record<string, string | number | boolean | undefined>;
 
 export function withQuery(url: string, query: Query): string {
   const text = Object.entries(query)

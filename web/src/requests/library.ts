@@ -59,6 +59,9 @@ export function itemOf(home: string, item: Omit<Item, "home">): Item {
 const musicViews =
   /^((recent-|played-)?albums|(album-)?artists|composers|genres|tracks|most-played|playlists)$/;
 
+export const isMusicView = ({ view = "", words, like }: Listing): boolean =>
+  !words && !like && musicViews.test(view);
+
 async function askPage(listing: Listing, paging: Query): Promise<Page> {
   const { home, view, parent, words, sort, like, seed, filter } = listing;
   const route = words ? "search" : view ? `views/${view}` : "items";
@@ -67,7 +70,7 @@ async function askPage(listing: Listing, paging: Query): Promise<Page> {
     sort,
     like,
     seed,
-    music: !words && !like && musicViews.test(view ?? "") ? "true" : undefined,
+    music: isMusicView(listing) ? "true" : undefined,
     ...filter,
     ...(words && { q: words, view }),
     ...paging,

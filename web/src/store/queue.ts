@@ -1,19 +1,28 @@
-// The play queue and the place in it. The place changes often, so it has a record of its own.
+// What is playing. The entries seldom change and the rest often does, so each has its own record.
 
 import type { Item } from "../api/types";
-import { queueOf, type Entry, type Queue } from "../play_rules/queue";
+import type { Playing } from "../play_rules/playing";
+import { queueOf, type Entry, type Queue, type Repeat } from "../play_rules/queue";
 import { withStore, type Moment } from "./database";
 
-export interface Place {
-  seconds: number;
+/** How what is playing stands to the home's queue. */
+interface Saving {
   home?: string;
   changed: Moment;
   /** The home does not have it yet. */
   isUnsaved: boolean;
 }
 
-/** `list` tells whose entries the record "queue" holds. */
-type StoredPlace = Place & { index: number; isEndless?: boolean; list: number };
+interface StoredPlace extends Saving {
+  /** Tells whose entries the record "queue" holds. */
+  list: number;
+  index: number;
+  seconds: number;
+  isEndless?: boolean;
+  repeat?: Repeat;
+  /** The queue's `list`. */
+  startedFrom?: string;
+}
 
 interface StoredQueue {
   items: Item[];
@@ -24,10 +33,8 @@ interface StoredQueue {
 /** The entries that this page has stored or read last. */
 let known: (Pick<Queue<Item>, "entries" | "unshuffled"> & { list: number }) | undefined;
 
-export function storeQueue(
-  { entries, unshuffled, index, isEndless }: Queue<Item>,
-  place: Place,
-): Promise<unknown> {
+export function storeQueue({ queue, repeat, seconds }: Playing, saving: Saving): Promise<unknown> {
+  const { entries, unshuffled, index, isEndless, list: startedFrom } = queue;
   if (known?.entries !== entries || known.unshuffled !== unshuffled)
     known = { entries, unshuffled, list: Math.random() };
   const { list } = known;
@@ -44,7 +51,7 @@ export function storeQueue(
     const last = (await store.get("place")) as StoredPlace | undefined;
     return Promise.all([
       last?.list !== list && store.put(whole(), "queue"),
-      store.put({ ...place, index, isEndless, list }, "place"),
+      store.put({ ...saving, list, index, seconds, isEndless, repeat, startedFrom }, "place"),
       done,
     ]);
   });
@@ -60,20 +67,19 @@ export function markQueueSaved(sent: Moment): Promise<void> {
   });
 }
 
-export function readQueue(): Promise<{ queue: Queue<Item>; place: Place } | undefined> {
+/** What was stored comes back paused. */
+export function readQueue(): Promise<(Playing & Saving) | undefined> {
   return withStore(async (opened) => {
     const { store } = opened.transaction("values");
     const place = (await store.get("place")) as StoredPlace | undefined;
     if (!place) return undefined;
-    const { list, index, isEndless } = place;
+    const { list, index, isEndless, startedFrom, repeat = "off", ...rest } = place;
     if (known?.list !== list) {
       const { items, unshuffled } = (await store.get("queue")) as StoredQueue;
       const { entries } = queueOf(items);
       known = { entries, unshuffled: unshuffled?.map((at) => entries[at] as Entry<Item>), list };
     }
-    return {
-      queue: { entries: known.entries, unshuffled: known.unshuffled, index, isEndless },
-      place,
-    };
+    const queue = { ...known, index, isEndless, list: startedFrom };
+    return { ...rest, queue, repeat, isPaused: true };
   });
 }

@@ -3,7 +3,7 @@
 
 import type { History, HistoryEntry } from "../api/types";
 import { aboutSitting, sittingsOf, waysBack, type Sitting, type WayBack } from "../text/history";
-import { t } from "../words/words";
+import { t, tAs } from "../words/words";
 import { queueId, type Actions, type Page } from "./pages";
 import { make, onFocus, pill, type Cell } from "./rows";
 import { sized, tile } from "./tiles";
@@ -39,7 +39,7 @@ function cellsOf(actions: Actions, sitting: Sitting): Cell[] {
       element,
       onNear,
       run: () => actions.play({ item: work, resume: true }),
-      onFocus: () => say(t("OK: {action}", { action: t("Play") })),
+      onFocus: () => say(t("OK: {action}", { action: tAs("playback", "Continue") })),
     },
     ...onFocus(ways, () => say()),
   ];

@@ -1,8 +1,9 @@
 // What the household's TV lists: shelves, and the grid of a view or a container.
 
 import type { History, Item } from "../api/types";
+import { isBookBegun } from "../play_rules/chapters";
 import { clock, episodeNumber } from "../text/format";
-import { t } from "../words/words";
+import { t, tAs } from "../words/words";
 import { alphabet, alphabetKey, keys, offsetOf } from "./letters";
 import { make, onFocus, pill, type Cell, type Rows } from "./rows";
 import { columns, shapeOf, tile, type Shape } from "./tiles";
@@ -53,6 +54,7 @@ declare global {
 }
 
 export const queueId = "0000000000000000000000000000000f";
+const songsId = "00000000000000000000000000000017";
 export const nothingHere = t("There is nothing here in the folders that this TV sees.");
 
 const castMax = 8;
@@ -72,6 +74,11 @@ export class Pages {
   /** As many as a shelf holds. */
   async first(verb: string): Promise<Item[]> {
     return (await this.actions.get<Listing>(`${verb}&limit=${shelfSize}`)).items;
+  }
+
+  /** As many as the home gives at once. */
+  async whole(query: string): Promise<Item[]> {
+    return (await this.actions.get<Listing>(`items?limit=500&${query}`)).items;
   }
 
   /** Fetches `verb` with each view appended, and returns what adds their shelves. */
@@ -124,7 +131,12 @@ export class Pages {
     const page = isSorted ? this.lettered(query) : this.list(query);
     return async (rows) => {
       const { id, total } = await this.one(query, 0);
-      const buttons = total && (!isSorted || name === "tracks") ? this.playButtons(id) : [];
+      // These two pages leave out the audiobooks that their views have.
+      const wish =
+        name === "most-played"
+          ? { items: (await this.whole(query)).map((song) => song.id) }
+          : { item: name === "tracks" ? songsId : id };
+      const buttons = total && (!isSorted || name === "tracks") ? this.playButtons(wish) : [];
       const empty =
         name === "playlists"
           ? t("For your own playlists, allow this TV on your phone, in Settings › Screens.")
@@ -143,16 +155,20 @@ export class Pages {
     return Object.assign(look, { id: item.id, run, onFocus: () => this.actions.describe(shown) });
   }
 
+  /** The home continues a series or a book, and begins anything else. */
+  private async playText({ id, nextId, audiobook, collection, photoAlbum }: Item): Promise<string> {
+    if (collection === "month" || photoAlbum) return t("Slide show");
+    const next = nextId && (await this.item(nextId));
+    if (next ? next.positionMs : audiobook && isBookBegun(await this.whole(`parent=${id}`)))
+      return tAs("playback", "Continue");
+    return next ? t("Play {episode}", { episode: episodeNumber(next) }) : t("Play");
+  }
+
   private container(id: string): Page {
     return async (rows) => {
       const item = await this.item(id);
-      const next = item.nextId ? episodeNumber(await this.item(item.nextId)) : "";
+      const buttons = this.playButtons({ item: id }, await this.playText(item));
       const { collection = "", audiobook } = item;
-      const first = next ? t("Play {episode}", { episode: next }) : undefined;
-      const buttons = this.playButtons(
-        id,
-        collection === "month" || item.photoAlbum ? t("Slide show") : first,
-      );
       if (audiobook || !/album|artist|genre|playlist/.test(collection)) buttons.pop();
       this.addButtons(rows, buttons, () => this.actions.describe(item));
       await this.addGrid(rows, `parent=${id}`, item);
@@ -193,10 +209,10 @@ export class Pages {
     return this.actions.get<Listing>(`items?limit=1&${query}&offset=${offset}`);
   }
 
-  private playButtons(item: string, text = t("Play")): Cell[] {
+  private playButtons(wish: PlayWish, text = t("Play")): Cell[] {
     return [
-      pill(text, () => this.actions.play({ item })),
-      pill(t("Shuffle"), () => this.actions.play({ item, shuffle: true })),
+      pill(text, () => this.actions.play(wish)),
+      pill(t("Shuffle"), () => this.actions.play(Object.assign({ shuffle: true }, wish))),
     ];
   }
 

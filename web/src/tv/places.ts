@@ -89,8 +89,8 @@ function startPage(pages: Pages, actions: Actions): Page {
     // A book goes by its own title and length, and not by those of its file.
     const asWork = async (file: Item) => {
       if (!file.audiobook || !file.albumId) return file;
-      const book = await actions.get<{ items: Item[] }>(`items?limit=500&parent=${file.albumId}`);
-      return Object.assign(file, bookProgress(book.items, file), {
+      const book = await pages.whole(`parent=${file.albumId}`);
+      return Object.assign(file, bookProgress(book, file), {
         title: file.album ?? file.title,
       });
     };
@@ -124,7 +124,7 @@ function startPage(pages: Pages, actions: Actions): Page {
 
 function photosPage(pages: Pages, actions: Actions): Page {
   return async (rows) => {
-    const { items } = await actions.get<{ items: Item[] }>(`${viewPath}playlists&limit=500`);
+    const items = await pages.whole("view=playlists");
     const albums = items.filter(({ photoAlbum, childCount }) => photoAlbum && childCount);
     rows.add(
       albums.map((item) => pages.cell(item, "wide", () => pages.choose(item, albums))),
