@@ -138,7 +138,8 @@ class Player final {
   void advance(const Done& done);
 
   void ask_home(const ItemId& id, const media::Reply<home::Item>& reply);
-  void jump(std::size_t index, std::optional<Millis> start, const Done& done);
+  void jump(std::size_t index, std::optional<Millis> start, const Done& done,
+            bool stays_paused = false);
   void enter(std::size_t index, const Described& item, std::optional<Millis> start,
              const Done& done);
   void make_offer(const TrackList& list, const home::Item& item, Millis start,

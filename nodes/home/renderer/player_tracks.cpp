@@ -265,8 +265,9 @@ void Player::ask_home(const ItemId& id, const media::Reply<home::Item>& reply) {
 }
 
 /// Loads a track for a person, who should hear of an offline home now.
-void Player::jump(std::size_t index, std::optional<Millis> start, const Done& done) {
-  const auto on_item = [this, index, start, done](const Described& item) {
+void Player::jump(std::size_t index, std::optional<Millis> start, const Done& done,
+                  bool stays_paused) {
+  const auto on_item = [this, index, start, done, stays_paused](const Described& item) {
     if (is_outage(item)) {
       done(item.error());
       return;
@@ -276,7 +277,7 @@ void Player::jump(std::size_t index, std::optional<Millis> start, const Done& do
     }
     problem_.clear();
     skipped_in_a_row_ = 0;
-    loads_paused_ = false;
+    loads_paused_ = stays_paused;
     enter(index, item, start, done);
   };
   guard_.admit_start(index, done,
@@ -325,7 +326,8 @@ void Player::choose_tracks(const TrackWishes& wishes, const Done& done) {
                     home_, media::version_named(queue_.current(), offer_.version).id, wishes);
     wishes_ = {wishes.sound.empty() ? wishes_.sound : wishes.sound,
                wishes.subtitles.empty() ? wishes_.subtitles : wishes.subtitles};
-    jump(queue_.list().index, queue_.position(), finish);
+    jump(queue_.list().index, queue_.position(), finish,
+         queue_.state() == PlayState::paused && remote_.seeks_in_pause());
   });
 }
 

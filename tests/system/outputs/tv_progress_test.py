@@ -86,6 +86,7 @@ class TvProgressTest(HouseholdTvSite):
             self.tv.report(key="tracks", **{name: str(wish or "off")})
             wait_for(name, lambda key=number, want=wish:
                      (self.tv.orders["track"] or {}).get(key) == want)
+        wait_for("the pause", lambda: self.tv.orders["paused"])
         self.order("stop")
 
     def tracks_on_phone(self, item):
