@@ -171,4 +171,17 @@ test("what is kept shows and plays in a tunnel that comes before the app has its
   await page.getByRole("link", { name: album.title }).click();
   await button(page, "Play").click();
   await plays(page);
+  await go(page, "#/search?q=t.i.d.e.s");
+  await page.locator(".found").getByRole("link", { name: album.title }).waitFor();
+});
+
+test("a used sign-in link opens the app while offline", async () => {
+  const [page, link] = [await newPhone(), await invite()];
+  await signIn(page, link, "Returning");
+  await keep(page, album);
+  await hasAppCopy(page);
+  await setOnline(page, false);
+  await page.goto("about:blank");
+  await page.goto(link);
+  await page.getByRole("link", { name: album.title }).first().waitFor();
 });

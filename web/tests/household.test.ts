@@ -166,7 +166,7 @@ longTest("a drag scrolls to the end of a long playlist, and Escape cancels one",
   await page.mouse.down();
   await page.mouse.move(x, 795);
   await main.locator(".drop-below", { hasText: "Entry 130" }).waitFor();
-  const stored = page.waitForResponse("**/playlists/*/items");
+  const stored = page.waitForResponse("**/playlists/*/items?*");
   await page.mouse.up();
   await stored;
   await until("it is last", async () => (await titles()).slice(-2).join() === "Entry 130,Entry 2");

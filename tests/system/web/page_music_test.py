@@ -5,7 +5,7 @@ import tempfile
 import unittest
 
 from cluster import Cluster
-from web.page_music_library import make_music, make_samples
+from web.page_music_library import make_music, make_samples, song
 from web.page_test import login_link, run_steps
 
 
@@ -33,6 +33,18 @@ class MusicTest(unittest.TestCase):
         self.addCleanup(cluster.close)
         cluster.start().scanned(9)
         run_steps("music", login=login_link(cluster))
+
+    def test_pages_show_the_homes_answers(self):
+        media = make_music(self.work / "Media")
+        titles = ("Rock 'n' Roll Singer", "T.N.T.", "Æther Straße, Part II", "Simon & Me",
+                  "!!!", "カタカナ")
+        for number, title in enumerate(titles, 1):
+            song(media / f"Voltage/{number}.flac", "sine=r=8000:d=5", title=title, track=number,
+                 album="High Voltage", artist="AC/DC", genre="Hard Rock", date=1976)
+        cluster = Cluster([media], regions="eu")
+        self.addCleanup(cluster.close)
+        cluster.start().scanned(9 + len(titles))
+        run_steps("answers", login=login_link(cluster))
 
 
 if __name__ == "__main__":

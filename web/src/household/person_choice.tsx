@@ -1,7 +1,7 @@
 // Lists the persons of the owner's family, and lets a form choose or add one.
 
 import { useState } from "preact/hooks";
-import { ApiError, get, send, withQuery } from "../requests/client";
+import { ApiError, get, isGone, send, withQuery } from "../requests/client";
 import { homePath } from "../requests/library";
 import type { Person, Persons } from "../api/types";
 import { useLoad } from "../ui/use_load";
@@ -48,6 +48,21 @@ export function Sight({ person }: { person: Person }) {
   return <p class="about">{useSight(person)}</p>;
 }
 
+const isInFamily = async (name: string) =>
+  (await fetchPersons()).some((other) => nameKey(other.name) === nameKey(name));
+
+const nameIsTaken = () =>
+  new Error(t("There is a person of this name already. Choose another name."));
+
+/** Erasing goes by the name, and another device may have brought that person back meanwhile. */
+async function eraseRemoved(name: string): Promise<void> {
+  if (await isInFamily(name)) throw nameIsTaken();
+  // The home has nothing left to erase when the browser repeats the request.
+  await send("POST", `${personsPath()}/erase`, { name }).catch(
+    (error) => isGone(error) || Promise.reject(error as ApiError),
+  );
+}
+
 /**
  * Sends a request that may add the person `name`. If the home keeps the data of a removed person of
  * that name, it asks whose that is. Gives nothing if that is cancelled.
@@ -59,14 +74,15 @@ export async function addingPerson<T>(
   try {
     return await request();
   } catch (error) {
-    if (!(error instanceof ApiError && error.code === "in_use")) throw error;
+    if (!(error instanceof ApiError && error.code === "in_use") || (await isInFamily(name)))
+      throw error;
   }
   const answer = await askEither(
     t("Is this the same {name}?", { name }),
     <p>{t("A person of this name was removed. Their playlists and history are still kept.")}</p>,
     { same: t("Yes, give them back"), other: t("No, erase them") },
   );
-  if (answer === "other") await send("POST", `${personsPath()}/erase`, { name });
+  if (answer === "other") await eraseRemoved(name);
   return answer && request(answer === "same" ? { samePerson: true } : undefined);
 }
 
@@ -74,8 +90,7 @@ export async function addingPerson<T>(
 async function isMeantAsNew(name: string): Promise<boolean> {
   const { persons, similar } = await get<Persons>(withQuery(personsPath(), { like: name }));
   // Adding a name again would replace that person's folders.
-  if (persons.some((other) => nameKey(other.name) === nameKey(name)))
-    throw new Error(t("There is a person of this name already. Choose another name."));
+  if (persons.some((other) => nameKey(other.name) === nameKey(name))) throw nameIsTaken();
   const text = t("{similar} is in your family already. {name} would be another person.", {
     similar,
     name,

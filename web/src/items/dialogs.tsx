@@ -2,7 +2,7 @@
 
 import { mdiDownload, mdiImage, mdiLinkVariant, mdiPlaylistMusic, mdiShareVariant } from "@mdi/js";
 import { Fragment } from "preact";
-import { useRef, useState } from "preact/hooks";
+import { useState } from "preact/hooks";
 import { get, send, urlOf } from "../requests/client";
 import {
   childrenOf,
@@ -31,6 +31,7 @@ import { byTime } from "../library/album_order";
 import { changePlaylist } from "../library/changes";
 import { mayAskHome } from "../library/contents";
 import { fetchLinked, warningFor } from "../library/links";
+import { postOnce, randomChangeId } from "../library/outbox";
 import { ownPlaylist } from "../library/playlist_edits";
 import { addEntries, addPhotos } from "./playlist_actions";
 import { plural, t } from "../words/words";
@@ -51,7 +52,7 @@ function Playlists({ home, items, isAlbum, close }: PlaylistsProps) {
     ]),
   );
   const create = async (name: string) => {
-    await changePlaylist(home, "POST", "", { name, items: items.map(({ id }) => id) });
+    await changePlaylist({ home, title: name }, "POST", { name, items: items.map(({ id }) => id) });
     close();
     tell(t("Added to “{name}”.", { name }));
   };
@@ -175,18 +176,16 @@ interface NewLinkProps {
 
 /** Photos become an album when their link is created. */
 function NewLink({ item, warning, photos, onCreated }: NewLinkProps) {
-  const album = useRef<Item>();
+  const [changeId] = useState(randomChangeId);
   const [link, setLink] = useState<Link>();
   const [hides, setHides] = useState<boolean | undefined>(mayHoldPhotos(item) || undefined);
   const growth = growthOf(photos ? { ...item, collection: "playlist" } : item);
   const create = async (days: string) => {
-    if (photos)
-      album.current ??= await send<Item>("POST", `${homePath(item.home)}/playlists`, {
-        name: item.title,
-        items: photos.map(({ id }) => id),
-      });
+    const wish = { name: item.title, items: photos?.map(({ id }) => id) };
+    const album =
+      photos && (await postOnce<Item>(`${homePath(item.home)}/playlists`, wish, changeId));
     const body = {
-      item: (album.current ?? item).id,
+      item: (album ?? item).id,
       expiresInS: days ? Number(days) * 86_400 : undefined,
       originals: hides === undefined ? undefined : !hides,
     };

@@ -33,7 +33,7 @@ import {
   mdiTrayPlus,
 } from "@mdi/js";
 import { isOffline, urlOf } from "../requests/client";
-import { linkSecret } from "../requests/library";
+import { fetchItem, linkSecret } from "../requests/library";
 import type { Item } from "../api/types";
 import { creditsOf } from "../text/music";
 import { enqueue, playMix, playOne } from "../player/commands";
@@ -59,6 +59,7 @@ import {
   unknownContents,
   type Contents,
 } from "../library/contents";
+import { useFollowing } from "../library/following";
 import { mayShare } from "../library/links";
 import { isFeature } from "./cover";
 import { moveEntry } from "../library/playlist_edits";
@@ -134,12 +135,13 @@ function mixChoices(item: Item, hasMusic: boolean): Choice[] {
   ];
 }
 
-function hidingChoice({ home, id, collection, seriesId, hiddenFromNextUp }: Item): Choice | false {
+function hidingChoice(item: Item): Choice | false {
+  const { id, collection, seriesId, hiddenFromNextUp } = item;
   const series = collection === "series" ? id : seriesId;
   if (!series || isOffline.value) return false;
-  const show = () => setHidden(home, series, false);
+  const show = () => setHidden(item, series, false);
   const hide = async () => {
-    await setHidden(home, series, true);
+    await setHidden(item, series, true);
     tell(t("The series is hidden from “Next up” until you watch an episode."));
     offerUndo(show);
   };
@@ -149,13 +151,14 @@ function hidingChoice({ home, id, collection, seriesId, hiddenFromNextUp }: Item
 }
 
 /** An album, a playlist or a book's next file has no place to forget. Its tile is only hidden. */
-function tileChoice({ home, id, kind, audiobook, albumId, positionMs }: Item): Choice | false {
+function tileChoice(item: Item): Choice | false {
+  const { id, kind, audiobook, albumId, positionMs } = item;
   const list = kind === "container" ? id : audiobook && !positionMs && albumId;
   if (!list || isOffline.value) return false;
   const run = async () => {
-    await setHidden(home, list, true);
+    await setHidden(item, list, true);
     tell(t("It is off the start screen until you play it again."));
-    offerUndo(() => setHidden(home, list, false));
+    offerUndo(() => setHidden(item, list, false));
   };
   return { text: t("Remove from the start screen"), icon: mdiCloseCircleOutline, run };
 }
@@ -333,7 +336,12 @@ export function MoreButton(props: MoreProps) {
   );
 }
 
-export function FavouriteButton({ item }: { item: Item }) {
+/** `isAlone`: no list or page around it asks the home about the item. */
+export function FavouriteButton({ item, isAlone }: { item: Item; isAlone?: boolean }) {
+  useFollowing(item.id, async () => {
+    if (isAlone && !linkSecret) await fetchItem(item.home, item.id, true);
+    return false;
+  });
   const isMarked = isFavourite(item);
   if (linkSecret || (item.missing && !isMarked)) return null;
   const icon = isMarked ? mdiHeart : mdiHeartOutline;

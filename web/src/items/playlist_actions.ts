@@ -41,9 +41,11 @@ export async function rearrange(playlist: Item, order: (entries: Item[]) => Item
 export async function addEntries(playlist: Item, chosen: Item[]): Promise<Addition> {
   const before = await entriesOf(playlist);
   const items = chosen.map(({ id }) => id);
-  await changePlaylist(playlist.home, "POST", `${playlist.id}/items`, { items });
+  await changePlaylist(playlist, "POST", { items }, "/items");
   const first = before.length;
-  const added = (await entriesOf(playlist)).slice(first);
+  // If the line has failed meanwhile, the change waits in the outbox.
+  const added = (await entriesOf(playlist).catch(() => [])).slice(first);
+  if (added.length === 0) return { known: 0 };
   const had = new Set(before.map(({ id }) => id));
   const undo = () =>
     save(playlist, (ids) => {
@@ -85,17 +87,19 @@ export async function removeEntries(
   );
 }
 
-export function renamePlaylist({ home, id, title, photoAlbum }: Item): void {
-  const rename = (name: string) => changePlaylist(home, "PATCH", id, { name });
+export function renamePlaylist(playlist: Item): void {
+  const { title, photoAlbum } = playlist;
+  const rename = (name: string) => changePlaylist(playlist, "PATCH", { name });
   askName(photoAlbum ? t("Rename") : t("Rename the playlist"), t("Rename"), title, rename);
 }
 
-export async function deletePlaylist({ home, id, title, photoAlbum }: Item): Promise<void> {
+export async function deletePlaylist(playlist: Item): Promise<void> {
+  const { id, title, photoAlbum } = playlist;
   const effect = photoAlbum
     ? t("Its photos stay in the library.")
     : t("Its tracks stay in the library.");
   if (!(await confirm(t("Delete “{title}”?", { title }), effect, t("Delete")))) return;
-  await changePlaylist(home, "DELETE", id);
+  await changePlaylist(playlist, "DELETE");
   tell(t("“{title}” is deleted.", { title }));
   if (location.hash.includes(id)) back();
 }

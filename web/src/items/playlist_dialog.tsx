@@ -9,18 +9,23 @@ import { changePlaylist } from "../library/changes";
 import { newRules, RuleEditor } from "./rule_editor";
 import { t } from "../words/words";
 
+const asInField = (text = "") => text.replace(/[\r\n]/g, "").trim();
+
 function PlaylistDialog({ playlist, close }: { playlist?: Item; close: () => void }) {
   const [rules, setRules] = useState<SmartRules | undefined>(playlist?.rules);
   const [isShared, setShared] = useState(playlist?.shared ?? false);
   const home = playlist?.home ?? homeId.value;
   const isGuest = homes.value?.some(({ id, owner }) => id === home && owner);
   const save = async (name: string, comment: string) => {
-    await changePlaylist(home, playlist ? "PATCH" : "POST", playlist?.id ?? "", {
-      name,
-      rules,
-      comment: comment === (playlist?.comment ?? "") ? undefined : comment,
-      shared: isShared === (playlist?.shared ?? false) ? undefined : isShared,
-    });
+    // What was left alone is not sent, because another device may have changed it meanwhile.
+    const changed = {
+      ...(name !== asInField(playlist?.title) && { name }),
+      ...(comment !== asInField(playlist?.comment) && { comment }),
+      ...(JSON.stringify(rules) !== JSON.stringify(playlist?.rules) && { rules }),
+      ...(isShared !== !!playlist?.shared && { shared: isShared }),
+    };
+    if (!playlist) await changePlaylist({ home, title: name }, "POST", { name, ...changed });
+    else if (Object.keys(changed).length > 0) await changePlaylist(playlist, "PATCH", changed);
     close();
   };
   return (

@@ -236,7 +236,7 @@ function PhotoButtons({ list, album, item, index }: ViewerProps & { item: Item; 
   const place = album && { playlist: album, index, isLast: index + 1 === list.total };
   return (
     <>
-      <FavouriteButton item={item} />
+      <FavouriteButton item={item} isAlone />
       <MoreButton item={item} place={place} play={() => playListed(list, index, item)} />
     </>
   );

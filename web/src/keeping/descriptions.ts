@@ -22,7 +22,7 @@ const isGone = (error: unknown): boolean =>
 
 /** The item as it is now, or its heir if the id is a former one. */
 export const successorOf = ({ home, id }: Pick<Item, "home" | "id">): Promise<Item | undefined> =>
-  fetchItem(home, id, true).catch((error: ApiError) =>
+  fetchItem(home, id, "bare").catch((error: ApiError) =>
     isGone(error) ? undefined : Promise.reject(error),
   );
 
@@ -108,7 +108,7 @@ export class Survey {
 
   private async entriesOf(list: Item, known: Description): Promise<Item[]> {
     const { runLength } = this;
-    const listing = { ...childrenOf(list), isFresh: true };
+    const listing = { ...childrenOf(list), isFresh: "bare" as const };
     const whole = () => fetchAll(listing, entriesMax + 1);
     const [own, ...runs] = this.digests.get(list.id) ?? [];
     const isKnown = runs.map(

@@ -3,7 +3,8 @@
 
 import { computed, effect, untracked } from "@preact/signals";
 import type { Home, Item } from "../api/types";
-import { due as dueChanges, outbox } from "../library/outbox";
+import { due as dueChanges } from "../library/outbox";
+import { outbox } from "../requests/answers";
 import { subtitleNames } from "../player/film_copy";
 import { withIndex } from "../player/film_index";
 import { followHeirs } from "../player/saved_queue";

@@ -1,24 +1,20 @@
 // Changes of the account's personal data: favourites, playlists, play counts and positions.
 
-import { signal } from "@preact/signals";
-import { send } from "../requests/client";
-import { homePath, linkSecret } from "../requests/library";
+import { marksOf, withWaiting } from "../requests/answers";
+import { isOffline } from "../requests/client";
+import { linkSecret } from "../requests/library";
 import type { Item } from "../api/types";
 import { tellRemoved } from "../state/notices";
 import { revision } from "../state/session";
 import { keptChildren, markKept, withMarks } from "../store/keeps";
-import { lateDeliveries, record } from "./outbox";
+import { record, submit } from "./outbox";
 import { t } from "../words/words";
 import { advance, type Moment, type Progress } from "../play_rules/progress";
-
-/** The marks set on this page. They are newer than those of items fetched before. */
-const marks = signal<Record<string, boolean>>({});
-const ratings = signal<Record<string, number>>({});
 
 const now = () => new Date().toISOString();
 
 export function isFavourite(item: Item): boolean {
-  return marks.value[item.id] ?? item.favouriteAt !== undefined;
+  return marksOf(item).favouriteAt !== undefined;
 }
 
 /** The dates of the marks that this page has removed. A mark that returns keeps its place. */
@@ -26,14 +22,13 @@ const formerDates: Record<string, string | undefined> = {};
 
 export async function toggleFavourite(item: Item): Promise<void> {
   const wanted = !isFavourite(item);
-  const favouriteAt = (formerDates[item.id] ??= item.favouriteAt);
+  const favouriteAt = (formerDates[item.id] = marksOf(item).favouriteAt ?? formerDates[item.id]);
   await record(
     item,
     [wanted ? "PUT" : "DELETE", "favourite"],
     wanted ? { favouriteAt } : undefined,
   );
-  markKept(item, { favouriteAt: wanted ? (favouriteAt ?? now()) : undefined });
-  marks.value = { ...marks.value, [item.id]: wanted };
+  markKept(item, { favouriteAt: marksOf(item).favouriteAt });
   revision.value += 1;
 }
 
@@ -46,38 +41,40 @@ export async function removeFavourites(items: Item[]): Promise<void> {
 }
 
 export function ratingOf(item: Item): number {
-  return ratings.value[item.id] ?? item.rating ?? 0;
+  return marksOf(item).rating ?? 0;
 }
 
 export async function setRating(item: Item, rating: number): Promise<void> {
   await record(item, ["PUT", "rating"], { rating });
-  markKept(item, { rating: rating || undefined });
-  ratings.value = { ...ratings.value, [item.id]: rating };
+  markKept(item, { rating: ratingOf(item) || undefined });
   revision.value += 1;
 }
 
 /** Call this when marks have changed in another way, so that the home's are shown. */
 export function rereadMarks(): void {
-  marks.value = {};
-  ratings.value = {};
   revision.value += 1;
 }
 
-lateDeliveries.subscribe((count) => count > 0 && rereadMarks());
-
-/** Sends a change of the playlist `id`, or of the home's playlists if it is empty. */
-export async function changePlaylist(home: string, method: string, id: string, body?: unknown) {
-  await send(method, `${homePath(home)}/playlists${id && `/${id}`}`, body);
+/** Changes a playlist, or its entries with `tail` "/items". One without an id is created. */
+export async function changePlaylist(
+  playlist: Pick<Item, "home" | "title"> & { id?: string },
+  method: string,
+  body?: unknown,
+  tail = "",
+): Promise<void> {
+  await submit(playlist, [method, `playlists${playlist.id ? `/${playlist.id}` : ""}${tail}`], body);
   revision.value += 1;
 }
 
-export function isWatched({ episodeCount, unwatchedCount, playCount }: Item): boolean {
+export function isWatched(item: Item): boolean {
+  // Without the home, no new answer shows a waiting change.
+  const { episodeCount, unwatchedCount, playCount } = isOffline.value ? withWaiting(item) : item;
   return episodeCount ? unwatchedCount === 0 : !!playCount;
 }
 
-/** Takes a series off "Next up" until one of its episodes is watched, or puts it back. */
-export async function setHidden(home: string, series: string, wanted: boolean): Promise<void> {
-  await send(wanted ? "PUT" : "DELETE", `${homePath(home)}/items/${series}/hidden`);
+/** Takes the series, book or list `id` of an item off the start screen, or puts it back. */
+export async function setHidden(item: Item, id: string, wanted: boolean): Promise<void> {
+  await record({ ...item, id }, [wanted ? "PUT" : "DELETE", "hidden"]);
   revision.value += 1;
 }
 

@@ -1,63 +1,44 @@
-// Notices that a list on the screen has changed at the home. The home tells nobody of
-// that, so the app asks again for the list's length and the entries in view.
+// Notices that something on the screen has changed at the home. The home tells nobody of that, so a
+// visible page asks again for what it shows.
 
-import { useEffect } from "preact/hooks";
-import type { Item } from "../api/types";
-import { isOffline } from "../requests/client";
-import { fetchPage, type Listing } from "../requests/library";
+import { useEffect, useRef } from "preact/hooks";
+import { isGone, isOffline } from "../requests/client";
 import { revision } from "../state/session";
 
 const everyMs = 15_000;
 
-/** A run of a list's entries, and their `textOf` when they were fetched. */
-export interface Mark {
-  offset: number;
-  limit: number;
-  text: string;
+/** Asks the home. If the answer differs from what is on the screen, it gives what shows it. */
+export type Check = () => Promise<(() => void) | false>;
+
+/** A new URL of the same picture is no news, and would only make it flicker. */
+const textOf = (answer: unknown) =>
+  JSON.stringify(answer, (key, value: unknown) => (/Url$/.test(key) ? undefined : value));
+
+export const differs = (one: unknown, other: unknown): boolean => textOf(one) !== textOf(other);
+
+const checks = new Set<Check>();
+
+/** A failure needs no message: the next check tries again, and the screen shows a lost connection. */
+function checkAll(): void {
+  const asked = revision.peek();
+  // A menu or the photo viewer names entries by their index, so nothing moves behind a dialog.
+  const mayShow = () => revision.peek() === asked && !document.querySelector("dialog[open]");
+  for (const check of document.hidden || isOffline.peek() ? [] : checks)
+    check()
+      .then((show) => show && checks.has(check) && mayShow() && show())
+      .catch(() => {});
 }
 
-/** It leaves out places and play counts, which change all the time while the person plays. */
-export const textOf = (total: number | undefined, items: (Item | undefined)[]): string =>
-  JSON.stringify([total, items.map((it) => [it?.id, it?.title, it?.artist, it?.album, it?.year])]);
+setInterval(checkAll, everyMs);
+document.addEventListener("visibilitychange", checkAll);
 
-/** Each says whether its list has changed. */
-const checks = new Set<() => Promise<boolean>>();
-let isChecking = false;
-
-/** A menu or the photo viewer names entries by their index, so nothing moves behind a dialog. */
-const mayChange = (): boolean =>
-  !document.hidden && !isOffline.peek() && !document.querySelector("dialog[open]");
-
-async function checkAll(): Promise<void> {
-  if (isChecking) return;
-  isChecking = true;
-  let hasChanged = false;
-  for (const check of checks) hasChanged ||= mayChange() && (await check().catch(() => false));
-  isChecking = false;
-  if (hasChanged && mayChange()) revision.value += 1;
-}
-
-setInterval(() => void checkAll(), everyMs);
-document.addEventListener("visibilitychange", () => void checkAll());
-
-async function askMark(listing: Listing, offset = 0, limit = 1): Promise<Mark> {
-  const { total, items } = await fetchPage({ ...listing, isFresh: true }, { offset, limit });
-  return { offset, limit, text: textOf(total, items) };
-}
-
-/**
- * Has the screen read again when `listing` changes. `shown` gives the mark of what is on the
- * screen, or nothing while that is not settled. Without it, only the first entry counts.
- */
-export function useFollowing(listing: Listing, shown?: () => Mark | undefined): void {
+/** Runs `check` regularly. `reload` has the screen say that what it has shown is gone. */
+export function useFollowing(key: unknown, check: Check, reload = (): void => {}): void {
+  const latest = useRef(check);
+  latest.current = check;
   useEffect(() => {
-    const unknown = (): Mark => ({ offset: 0, limit: 1, text: "" });
-    const asked = shown || isOffline.peek() ? undefined : askMark(listing).catch(unknown);
-    const check = async (): Promise<boolean> => {
-      const known = shown ? shown() : await asked;
-      return !!known && known.text !== (await askMark(listing, known.offset, known.limit)).text;
-    };
-    checks.add(check);
-    return () => void checks.delete(check);
-  }, [JSON.stringify(listing), revision.value]);
+    const own: Check = () => latest.current().catch((error) => isGone(error) && reload);
+    checks.add(own);
+    return () => void checks.delete(own);
+  }, [key]);
 }

@@ -32,4 +32,4 @@ export async function fetchLinked(home: string): Promise<Set<string>> {
 }
 
 export const useLinked = (home: string): Set<string> | undefined =>
-  useFresh(() => fetchLinked(home), `${home} ${mayShare(home)}`).value;
+  useFresh(() => fetchLinked(home), `${home} ${mayShare(home)}`, false).value;

@@ -1,25 +1,25 @@
-// Plays, positions and marks wait here until the home has them. They are sent in order, each with
-// an id and its age, so the home counts a play once and lets the later of two changes win.
+// Changes of personal data wait here until the home has them. They are sent in order, each with an
+// id, so that it takes effect once. A mark also has its age, so that the later of two changes wins.
 
-import { computed, effect, signal } from "@preact/signals";
+import { computed, effect } from "@preact/signals";
 import type { Item } from "../api/types";
 import { inOneTab } from "../browser/locks";
 import { stored } from "../browser/storage";
+import { noteTaken, outbox, subjectOf } from "../requests/answers";
 import { isOffline, send, withQuery, type ApiError } from "../requests/client";
 import { ageOf, momentNow } from "../requests/clock";
 import { homePath } from "../requests/library";
 import { isConfirmed, unlessOffline } from "../requests/offline";
+import { pauseUntilNews } from "../requests/silence";
 import { complain } from "../state/notices";
-import { homes } from "../state/session";
+import { homes, revision } from "../state/session";
 import { isClosed, reconnections, shareChanges, withStore, type Change } from "../store/database";
 import { keeps, keptItems } from "../store/keeps";
 import { t } from "../words/words";
 
-export const outbox = signal<Change[]>([]);
-/** Rises when changes that had to wait have reached the home, which may have overruled them. */
-export const lateDeliveries = signal(0);
-
 const retryMs = 10_000;
+/** With their pauses, these take the ten seconds after which a person is owed an explanation. */
+const attemptsMax = 5;
 /** A hidden page saves once a minute, and a book may play at 2.5 times its speed. */
 const playedOnMsMax = 180_000;
 
@@ -38,6 +38,9 @@ function randomHex(bytes: number): string {
   const values = [...crypto.getRandomValues(new Uint8Array(bytes))];
   return values.map((value) => value.toString(16).padStart(2, "0")).join("");
 }
+
+/** For a change that does not wait here. */
+export const randomChangeId = (): string => randomHex(16);
 
 const device = stored.get("device") ?? randomHex(8);
 stored.set("device", device);
@@ -71,6 +74,8 @@ async function synchronise(): Promise<void> {
   if (!all) return;
   for (const [id, change] of written) if (unstored.get(id) === change) unstored.delete(id);
   if (written.length > 0) announce("");
+  const ids = new Set(all.map(({ id }) => id));
+  for (const one of outbox.peek()) if (!ids.has(one.id) && !unstored.has(one.id)) noteTaken(one);
   show(all);
   // Another tab may have sent a change for which somebody waits here.
   for (const [id, settle] of callers) if (!outbox.peek().some((one) => one.id === id)) settle();
@@ -92,26 +97,28 @@ function store(added: Change | undefined, removed: Change[]): Promise<void> {
 
 /** Whether the home refuses the change itself, and not its sender or the way that it came. */
 const isRefusal = ({ status, code }: ApiError) =>
-  [400, 404, 409, 410, 422, 501].includes(status) || code === "not_allowed";
+  [400, 404, 409, 410, 413, 422, 501].includes(status) || code === "not_allowed";
 
-const itemIdOf = ({ path }: Change) => path.split("/")[1] ?? "";
+const isMark = ({ path }: Change) => path.startsWith("items/");
 
 /** The home may be between a file and its successor, or be scanning after a restore. */
 const mayReturn = (change: Change, { code }: ApiError) =>
+  isMark(change) &&
   ["item_gone", "item_unknown"].includes(code) &&
-  (keptItems.peek().has(itemIdOf(change)) ||
+  (keptItems.peek().has(subjectOf(change)) ||
     homes.peek()?.some(({ scan }) => scan.state === "scanning"));
 
 /** Returns the reason why the change must wait, if it must. */
 async function deliver(change: Change, isLate: boolean): Promise<ApiError | undefined> {
   const { id, home, method, path, body, title } = change;
-  const query = { changeId: id, ageMs: isLate ? ageOf(change) : undefined };
-  const error = await send(method, withQuery(`${homePath(home)}/${path}`, query), body).then(
-    () => undefined,
+  const query = { changeId: id, ageMs: isLate && isMark(change) ? ageOf(change) : undefined };
+  const url = withQuery(`${homePath(home)}/${path}`, query);
+  const error = await send<Item | undefined>(method, url, body).then(
+    (answer) => void noteTaken(change, answer),
     (reason: ApiError) => reason,
   );
   if (error && !isRefusal(error)) return error;
-  if (error && mayReturn(change, error)) return void awaited.add(itemIdOf(change));
+  if (error && mayReturn(change, error)) return void awaited.add(subjectOf(change));
   void store(undefined, [change]);
   const caller = callers.get(id);
   if (error && !caller)
@@ -123,7 +130,8 @@ async function deliver(change: Change, isLate: boolean): Promise<ApiError | unde
 const maySend = computed(() => isConfirmed.value && !isOffline.value);
 
 /** The changes that wait only for a contact. */
-export const due = (): Change[] => outbox.peek().filter((change) => !awaited.has(itemIdOf(change)));
+export const due = (): Change[] =>
+  outbox.peek().filter((change) => !awaited.has(subjectOf(change)));
 
 function retryLater(): void {
   clearTimeout(timer);
@@ -139,9 +147,10 @@ async function sendAll(obstacles: Map<string, ApiError>, fresh?: Change): Promis
     const hasCaller = callers.has(change.id);
     const obstacle = await deliver(change, change.id !== fresh?.id);
     if (obstacle) obstacles.set(change.home, obstacle);
-    else wasLate ||= !hasCaller && !awaited.has(itemIdOf(change));
+    else wasLate ||= !hasCaller && !awaited.has(subjectOf(change));
   }
-  if (wasLate) lateDeliveries.value += 1;
+  // The home may have overruled a change that had to wait.
+  if (wasLate) revision.value += 1;
 }
 
 /** `fresh` was made just now. If it is alone, it leaves at once, because the page may be closing. */
@@ -187,13 +196,12 @@ function playsOn(...changes: Change[]): boolean {
  * the home refuses, and otherwise gives the change's id. `isAsked`: a person has asked for it, and
  * is told of a full disk as a refusal.
  */
-export async function record(
-  { id, home, title }: Item,
-  [method, what]: [method: string, what: string],
+export async function submit(
+  { home, title }: Pick<Item, "home" | "title">,
+  [method, path]: [method: string, path: string],
   body?: unknown,
   isAsked = true,
 ): Promise<string> {
-  const path = `items/${id}/${what}`;
   const change = { id: nextId(), home, method, path, body, title, ...momentNow() };
   const replaced = outbox.peek().filter((one) => one.path === path && playsOn(one, change));
   replaced.forEach((one) => callers.get(one.id)?.());
@@ -206,6 +214,26 @@ export async function record(
   if (!error || (!isRefusal(error) && !(isAsked && error.status === 507))) return change.id;
   void store(undefined, [change]);
   throw error;
+}
+
+/** Submits a change of an item's marks. */
+export const record = (
+  item: Pick<Item, "home" | "id" | "title">,
+  [method, what]: [method: string, what: string],
+  body?: unknown,
+  isAsked = true,
+): Promise<string> => submit(item, [method, `items/${item.id}/${what}`], body, isAsked);
+
+/** Posts a change whose answer is needed, and which therefore cannot wait in the outbox. */
+export async function postOnce<T>(path: string, body: unknown, changeId = randomChangeId()) {
+  for (let attempt = 1; ; attempt += 1) {
+    try {
+      return await send<T>("POST", withQuery(path, { changeId }), body);
+    } catch (error) {
+      if (!(error as ApiError).isPassing || attempt === attemptsMax) throw error;
+    }
+    await pauseUntilNews(1000 * attempt);
+  }
 }
 
 effect(() => {

@@ -11,15 +11,15 @@ import { remember, remembered } from "../store/database";
 import { isConfirmed } from "../requests/offline";
 import { keeps, keepsLoaded } from "../store/keeps";
 import { keptList } from "../store/kept_library";
-import { textOf, useFollowing, type Mark } from "./following";
+import { differs, useFollowing, type Check } from "./following";
 import { t } from "../words/words";
 
 const usualPageSize = 100;
 const pagesKept = 30;
 const listsKept = 60;
 const requestsAtOnce = 2;
-/** Each check for changes fetches this many entries at most. */
-const checkedMax = 40;
+/** A screen shows fewer, but a long album wants all of its pages. */
+const checkedPagesMax = 3;
 /** A home that answers within this time spares the person a list that changes before their eyes. */
 const previewAfterMs = 500;
 
@@ -54,7 +54,6 @@ export class PagedList implements Sequence {
   private readonly pages = new Map<number, Page & { round: number }>();
   private readonly fetching = new Set<number>();
   private wanted = [0];
-  private inView = { offset: 0, limit: 1 };
   private round = 0;
   /** Edits that the home has not confirmed yet. What it sends meanwhile may lack them. */
   private unsaved = 0;
@@ -87,25 +86,38 @@ export class PagedList implements Sequence {
       : undefined;
   }
 
-  /** What tells whether the home's list has changed. Results of a search and mixes stay. */
-  get mark(): Mark | undefined {
-    const { words, seed } = this.listing;
-    const isBusy = this.fetching.size > 0 || this.unsaved > 0;
-    if (words || seed !== undefined || isBusy || this.error) return undefined;
-    const { offset, limit } = this.inView;
-    const length = Math.min(limit, (this.total ?? 0) - offset);
-    const items = Array.from({ length }, (_, n) => this.at(offset + n));
-    return { offset, limit, text: textOf(this.total, items) };
-  }
+  /** Of a mix it only learns the marks, because other songs may be drawn for it by now. */
+  readonly check: Check = async () => {
+    const { round, listing, pageSize: limit } = this;
+    if (this.unsaved || this.error || (listing.words && !this.total)) return false;
+    const numbers = this.wanted.slice(0, checkedPagesMax);
+    const fresh = await Promise.all(
+      numbers.map(async (number) => {
+        const page = await fetchPage(
+          { ...listing, isFresh: true },
+          { offset: number * limit, limit },
+        );
+        return { number, page, known: this.pages.get(number) };
+      }),
+    );
+    const show = () => {
+      if (round !== this.round) return;
+      this.expire();
+      for (const { number, page } of fresh) this.take(number, page, this.round);
+      this.fetchWanted();
+    };
+    const isNew = fresh.some(
+      ({ page, known }) => page.total !== known?.total || differs(page.items, known?.items),
+    );
+    return isNew && listing.seed === undefined && show;
+  };
 
   firstPage(): Item[] {
     return this.total ? (this.pages.get(0)?.items ?? []) : [];
   }
 
   want(first: number, last: number): void {
-    const offset = Math.max(first, 0);
-    const from = Math.floor(offset / this.pageSize);
-    this.inView = { offset, limit: Math.max(1, Math.min(last - offset + 1, checkedMax)) };
+    const from = Math.floor(Math.max(first, 0) / this.pageSize);
     this.wanted = Array.from(
       { length: Math.floor(last / this.pageSize) - from + 1 },
       (_, n) => from + n,
@@ -193,16 +205,19 @@ export class PagedList implements Sequence {
     const offset = number * this.pageSize;
     this.fetching.add(number);
     try {
-      const page = await fetchPage(this.listing, { offset, limit: this.pageSize });
-      if (round >= this.editedInRound) this.keep(number, { ...page, round });
-      const seen = offset + page.items.length;
-      const length = Math.max(page.total ?? 0, page.next ? seen + 1 : page.items.length && seen);
-      this.state.value = { total: length };
+      this.take(number, await fetchPage(this.listing, { offset, limit: this.pageSize }), round);
     } catch (error) {
       this.state.value = { total: this.state.peek().total, error };
     }
     this.fetching.delete(number);
     this.fetchWanted();
+  }
+
+  private take(number: number, page: Page, round: number): void {
+    if (round >= this.editedInRound) this.keep(number, { ...page, round });
+    const seen = number * this.pageSize + page.items.length;
+    const total = Math.max(page.total ?? 0, page.next ? seen + 1 : page.items.length && seen);
+    this.state.value = { total };
   }
 
   private keep(number: number, page: Page & { round: number }): void {
@@ -242,6 +257,6 @@ export function useList(listing: Listing, pageSize?: number): PagedList {
     known.refresh();
     return known;
   }, [JSON.stringify(listing), revision.value]);
-  useFollowing(listing, () => list.mark);
+  useFollowing(list, list.check, () => list.refresh());
   return list;
 }

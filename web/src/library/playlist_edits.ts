@@ -31,7 +31,7 @@ async function send(playlist: Item, edits: Edit[]): Promise<void> {
     const items = edits.reduce((ids, one) => one(ids), read.before);
     try {
       const body = { items, revision: read.revision };
-      return await changePlaylist(playlist.home, "PUT", `${playlist.id}/items`, body);
+      return await changePlaylist(playlist, "PUT", body, "/items");
     } catch (error) {
       const isStale = error instanceof ApiError && error.code === "item_changed";
       if (!isStale || attempt === attemptsMax) throw error;

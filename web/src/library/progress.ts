@@ -84,9 +84,9 @@ export function setWatched(item: Item, wanted: boolean): Promise<void> {
 
 /** Takes an item off "Continue playing". */
 export function forgetPosition(item: Item): Promise<void> {
-  const { home, audiobook, albumId, playCount } = item;
+  const { audiobook, albumId, playCount } = item;
   // A file that was heard before would now count as ended, and the next one would be offered.
-  if (audiobook && albumId && playCount) setHidden(home, albumId, true).catch(() => {});
+  if (audiobook && albumId && playCount) setHidden(item, albumId, true).catch(() => {});
   return overwrite(
     item,
     () => record(item, ["PUT", "position"], { positionMs: 0 }),

@@ -1,6 +1,7 @@
 // The top of the start screen: the unfinished films, books and series, and a row of music.
 
 import { mdiPlayCircle } from "@mdi/js";
+import { useRef } from "preact/hooks";
 import type { Item } from "../api/types";
 import { Cover } from "../items/cover";
 import { Opener, SectionHead, type ItemProps } from "../items/items";
@@ -39,11 +40,14 @@ function choose(lists: PagedList[], wantsMusic = false): ItemProps[] {
 function Entry(props: ItemProps) {
   const { item, list, index } = props;
   const book = item.audiobook && item.albumId;
-  const { value: whole } = useLoad(
+  const { value } = useLoad(
     async () =>
       book ? bookProgress(await fetchAll({ home: item.home, parent: book }), item) : undefined,
     `${item.positionMs}`,
   );
+  // The former time stays until the new one is known.
+  const last = useRef(value);
+  const whole = (last.current = value ?? last.current);
   const isAlbum = item.kind === "container";
   const left = book ? whole && timeLeft(whole) : timeLeft(item) || length(item.durationMs);
   return (

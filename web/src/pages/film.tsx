@@ -16,7 +16,6 @@ import { Cover } from "../items/cover";
 import { CardRow } from "../items/items";
 import { FavouriteButton, MoreButton } from "../items/menu";
 import { obstacleOf } from "../library/contents";
-import { useFollowing } from "../library/following";
 import { useList } from "../library/paged_list";
 import { needsHlsLibrary } from "../player/abilities";
 import { fetchHlsLibrary, prepareFilm } from "../player/film";
@@ -242,8 +241,7 @@ function Episode({ item, isNext }: { item: Item; isNext: boolean }) {
 }
 
 function Season({ season, nextId }: { season: Item; nextId?: string }) {
-  const episodes = useFresh(() => fetchAll(childrenOf(season)), season.id);
-  useFollowing(childrenOf(season));
+  const episodes = useFresh((isFresh) => fetchAll({ ...childrenOf(season), isFresh }), season.id);
   return (
     <Loaded of={episodes}>
       {(all) => (
@@ -274,11 +272,10 @@ function SeasonChips({ children }: { children: ComponentChildren }) {
 export function SeriesScreen({ item }: { item: Item }) {
   const { home, nextId, episodeCount = 0, unwatchedCount } = item;
   const isSeries = item.collection === "series";
-  useFollowing(childrenOf(item));
-  const loaded = useFresh(async () => {
+  const loaded = useFresh(async (isFresh) => {
     const [seasons, next] = await Promise.all([
-      isSeries ? fetchAll(childrenOf(item)) : [item],
-      nextId ? fetchItem(home, nextId) : undefined,
+      isSeries ? fetchAll({ ...childrenOf(item), isFresh }) : [item],
+      nextId ? fetchItem(home, nextId, isFresh) : undefined,
     ]);
     return { seasons, next };
   }, item.id);

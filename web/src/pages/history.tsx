@@ -6,6 +6,7 @@ import type { History, HistoryEntry, Item } from "../api/types";
 import { Cover } from "../items/cover";
 import { Words } from "../items/items";
 import { rereadMarks, rereadWhenSaved, savePosition } from "../library/changes";
+import { submit } from "../library/outbox";
 import { undoAtHome } from "../library/progress";
 import { useFresh } from "../library/use_fresh";
 import { queueOf } from "../play_rules/queue";
@@ -13,7 +14,7 @@ import { playOne } from "../player/commands";
 import { switchTo } from "../player/output";
 import { saveQueue } from "../player/saved_queue";
 import { movePlayerTo } from "../player/way_back";
-import { get, send, withQuery } from "../requests/client";
+import { get, getAgain, withQuery } from "../requests/client";
 import { fetchAll, fetchItem, homePath, itemOf } from "../requests/library";
 import { attempt, tell } from "../state/notices";
 import { revision } from "../state/session";
@@ -26,7 +27,7 @@ import "../styles/history.css";
 
 async function fetchHistory(home: string, cursor?: string): Promise<HistoryEntry[]> {
   const path = withQuery(`${homePath(home)}/history`, { cursor, limit: 200 });
-  const { entries, next } = await get<History>(path);
+  const { entries, next } = await getAgain<History>(path);
   return next ? entries.concat(await fetchHistory(home, next)) : entries;
 }
 
@@ -53,8 +54,10 @@ async function goBack(home: string, { entry, undoes }: WayBack): Promise<void> {
   tell(place ? t("You are back at that place.") : t("That is undone."));
 }
 
-async function forget(home: string, { entries }: Sitting): Promise<void> {
-  await send("POST", `${homePath(home)}/history/remove`, { changes: entries.map(({ id }) => id) });
+async function forget(home: string, { title, entries }: Sitting): Promise<void> {
+  await submit({ home, title }, ["POST", "history/remove"], {
+    changes: entries.map(({ id }) => id),
+  });
   revision.value += 1;
 }
 
@@ -63,7 +66,7 @@ async function clear(home: string): Promise<void> {
     "This also empties “Recent music”, and cannot be undone. Your queue, your places in unfinished works, your watched marks and your play counts stay.",
   );
   if (!(await confirm(t("Clear history"), text, t("Clear history")))) return;
-  await send("DELETE", `${homePath(home)}/history`);
+  await submit({ home, title: t("History") }, ["DELETE", "history"]);
   revision.value += 1;
 }
 

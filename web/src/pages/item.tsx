@@ -2,7 +2,9 @@
 
 import { mdiFolderOpenOutline, mdiPlay, mdiPlayBoxMultiple } from "@mdi/js";
 import type { ComponentChildren } from "preact";
-import { useEffect, useMemo, useState } from "preact/hooks";
+import { useMemo } from "preact/hooks";
+import { isKnownContainer } from "../requests/answers";
+import { isGone } from "../requests/client";
 import { ancestorsOf, childrenOf, fetchItem, linkSecret } from "../requests/library";
 import type { Item } from "../api/types";
 import { about, count, facts, length, shownTitle, takenAt } from "../text/format";
@@ -20,11 +22,12 @@ import { Items, type Layout } from "../items/items";
 import { FavouriteButton, MoreButton } from "../items/menu";
 import { useLinked } from "../library/links";
 import { listOf, sequenceOf, useList } from "../library/paged_list";
+import { useFresh } from "../library/use_fresh";
 import { Stars } from "../items/rating";
 import { playOne, playSlides, playSlidesIn } from "../player/commands";
 import { isRemote } from "../player/output";
 import { route } from "../state/router";
-import { hrefOf, revision, tapped } from "../state/session";
+import { hrefOf, tapped } from "../state/session";
 import { Button } from "../ui/controls";
 import { BackButton, Failure, Heading, lazy, Loading, useTitle } from "../ui/states";
 import { PlayButtons } from "./lists";
@@ -228,21 +231,21 @@ function Body({ item }: { item: Item }) {
 }
 
 export function ItemScreen({ home, id, known }: { home: string; id: string; known?: Item }) {
-  const load = async () => {
+  const load = async (isFresh: boolean) => {
+    if (isFresh) return fetchItem(home, id, true);
     const film = tapped.item;
     tapped.item = undefined;
     return known ?? (film?.id === id ? film : fetchItem(home, id));
   };
-  const { value: item, error, reload } = useLoad(load, id);
-  const [opened] = useState(revision.value);
-  useEffect(() => void (revision.value !== opened && reload()), [revision.value]);
+  const isWatching = route.value.parts[0] === "watch";
+  const { value: item, error, reload } = useFresh(load, id, !known && !isWatching);
   // Asking for the children at once saves a round trip.
-  const mayHaveChildren = known ? known.kind === "container" : route.value.parts[0] === "item";
+  const mayHaveChildren = known ? known.kind === "container" : isKnownContainer(home, id);
   useMemo(() => mayHaveChildren && listOf(childrenOf({ home, id })).want(0, 0), [id]);
-  if (route.value.parts[0] === "watch" && (item ? item.kind === "video" : !error)) {
+  if (isWatching && (item ? item.kind === "video" : !error)) {
     return <div class="theatre">{item ? <WatchScreen item={item} /> : <Loading />}</div>;
   }
-  if (!item) {
+  if (!item || isGone(error)) {
     return error ? (
       <>
         <Heading title={t("This cannot be opened")} />

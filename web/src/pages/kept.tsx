@@ -14,7 +14,7 @@ import {
   tryAgain,
 } from "../keeping/downloads";
 import { remove, removeLostEntries } from "../keeping/main";
-import { outbox } from "../library/outbox";
+import { outbox } from "../requests/answers";
 import { isOffline } from "../requests/client";
 import { opensOffline } from "../state/app_copy";
 import { downloadsOnlyOnWifi, pausesDownloads, qualityNames } from "../state/preferences";

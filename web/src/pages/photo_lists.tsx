@@ -1,12 +1,13 @@
 // What the Photos tab has beside its timeline: albums, folders and favourites.
 
 import { mdiHeart, mdiImage } from "@mdi/js";
+import { useMemo } from "preact/hooks";
 import type { Item } from "../api/types";
 import { Cover } from "../items/cover";
 import { EmptyList, Items, layouts, Tile, Words } from "../items/items";
 import { PhotoEditor } from "../items/photo_editor";
 import { useLinked } from "../library/links";
-import { sequenceOf, useList, type Sequence } from "../library/paged_list";
+import { sequenceOf, useList } from "../library/paged_list";
 import { useFresh } from "../library/use_fresh";
 import { fetchAll, fetchPhotoAlbums } from "../requests/library";
 import { homeId, hrefOf } from "../state/session";
@@ -38,7 +39,7 @@ function Cards({ items }: { items: Item[] }) {
 }
 
 function Albums() {
-  const albums = useFresh(() => fetchPhotoAlbums(homeId.value), homeId.value);
+  const albums = useFresh((isFresh) => fetchPhotoAlbums(homeId.value, isFresh), homeId.value);
   const none = (
     <EmptyList icon={mdiImage}>
       {t("There is no album yet. Select some photos, and choose “Add to album”.")}
@@ -59,7 +60,8 @@ function Folders() {
   );
 }
 
-function Tiles({ list }: { list: Sequence }) {
+function Tiles({ items }: { items: Item[] }) {
+  const list = useMemo(() => sequenceOf(items), [items]);
   const cell = (index: number) => {
     const item = list.at(index);
     return item && <Tile key={item.id} item={item} list={list} index={index} />;
@@ -82,10 +84,10 @@ function Favourites() {
   const isPhoto = ({ kind, role, missing }: Item) =>
     !missing && (kind === "image" || role === "clip");
   const marked = useFresh(
-    async () => sequenceOf((await fetchAll({ home, view: "favourites" })).filter(isPhoto)),
+    async (isFresh) => (await fetchAll({ home, view: "favourites", isFresh })).filter(isPhoto),
     home,
   );
-  return <Loaded of={marked}>{(list) => <Tiles list={list} />}</Loaded>;
+  return <Loaded of={marked}>{(items) => <Tiles items={items} />}</Loaded>;
 }
 
 export const photoLists = [

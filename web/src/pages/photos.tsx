@@ -5,10 +5,9 @@ import { signal } from "@preact/signals";
 import { useEffect, useMemo, useRef } from "preact/hooks";
 import { childrenOf, fetchAll } from "../requests/library";
 import type { Item } from "../api/types";
-import { useLoad } from "../ui/use_load";
 import { EmptyList, layouts, Tile } from "../items/items";
 import { dialogs } from "../items/menu";
-import { useFollowing } from "../library/following";
+import { useFresh } from "../library/use_fresh";
 import { PagedList, type Sequence } from "../library/paged_list";
 import { lastSeenIn } from "../items/open_viewer";
 import "../items/viewer"; // A tap on a photo then waits for no download.
@@ -159,10 +158,7 @@ function Months({ months }: { months: Item[] }) {
 
 function TimelineScreen() {
   const home = homeId.value;
-  const months = useLoad(() => fetchAll({ home, view: "months" }), home);
-  useFollowing({ home, view: "photos" });
-  useFollowing({ home, view: "clips" });
-  useEffect(() => void ((months.value ?? months.error) && months.reload()), [revision.value]);
+  const months = useFresh((isFresh) => fetchAll({ home, view: "months", isFresh }), home);
   return (
     <>
       <Heading title={t("Photos")} isTop />

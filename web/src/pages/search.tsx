@@ -10,9 +10,13 @@ import { useList, type PagedList } from "../library/paged_list";
 import { replace, route } from "../state/router";
 import { homeId, hrefOf } from "../state/session";
 import { keeps } from "../store/keeps";
+import { connectSearch } from "../store/kept_library";
+import { search } from "../text/search";
 import { Icon, verbatim } from "../ui/controls";
 import { Empty, Failure, Heading, Loading } from "../ui/states";
 import { locale, t } from "../words/words";
+
+connectSearch(search);
 
 const pauseInTypingMs = 200;
 /** By then the lists show what is kept, which need not wait for the verdict on a dead line. */
@@ -143,9 +147,9 @@ export function SearchScreen() {
   useLayoutEffect(() => setTyped((last) => (last.trim() === words ? last : words)), [words]);
   useEffect(() => {
     if (typed.trim() === words) return;
-    const search = () => replace(withQuery("#/search", { q: typed.trim() || undefined }));
+    const show = () => replace(withQuery("#/search", { q: typed.trim() || undefined }));
     const timer = setTimeout(
-      () => route.peek().parts.join() === "search" && search(),
+      () => route.peek().parts.join() === "search" && show(),
       pauseInTypingMs,
     );
     return () => clearTimeout(timer);

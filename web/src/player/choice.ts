@@ -164,7 +164,9 @@ function storedTarget(): Target | undefined {
 
 /** Follows the output `id`, if this login plays on it or the person has `asked` for it. */
 async function follow(id: string, isAsked: boolean): Promise<void> {
-  const found = await get<Playback>(`/renderers/${encodeURIComponent(id)}?after=0`);
+  const path = `/renderers/${encodeURIComponent(id)}?after=0&optional=true`;
+  const found = await get<Playback | undefined>(path);
+  if (!found) return;
   const isInUse = found.own && ["starting", "playing", "paused"].includes(found.state);
   if (isAsked || (isInUse && !remote.peek() && !isPlaying.peek())) use(open(found.renderer));
 }
@@ -189,7 +191,6 @@ export function keepOutputChosen(): void {
       const target = storedTarget();
       if (!isRestored) use(undefined);
       else if (target) use(open(target));
-      // The home refuses this if the login has not played anywhere.
       else if (chosenOutput.peek() !== onlyHere) follow("current", false).catch(() => {});
     });
   });

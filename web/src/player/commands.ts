@@ -61,11 +61,11 @@ async function tracksOf(listing: Listing, query?: Query, onlySongs = isMusicView
   };
 }
 
-/** The home answers 404 for a container without music. */
+/** The home answers `not_found` for a container without music, and otherwise for one that is gone. */
 const musicIn = (container: Item, limit: number): Promise<Item[]> =>
   fetchQueue(childrenOf(container), { kind: "audio", limit }).then(
     ({ items }) => items,
-    (error: ApiError) => (error.status === 404 ? [] : Promise.reject(error)),
+    (error: ApiError) => (error.code === "not_found" ? [] : Promise.reject(error)),
   );
 
 /** All tracks among `items` and in the albums and folders among them. It refuses too many. */

@@ -8,6 +8,7 @@ import { ageOf, momentNow } from "../requests/clock";
 import { isConfirmed, unlessOffline } from "../requests/offline";
 import { fetchAll, homePath } from "../requests/library";
 import type { Item } from "../api/types";
+import { randomChangeId } from "../library/outbox";
 import { complain } from "../state/notices";
 import { homeId, isSignedIn } from "../state/session";
 import { placeAt } from "../play_rules/progress";
@@ -113,7 +114,8 @@ async function write(): Promise<void> {
   // A save that has had to wait must not undo what another device has played since.
   const ageMs = Math.abs(Date.now() - sent.at) > freshMs ? ageOf(sent) : undefined;
   try {
-    const saved = await send<Item>("PUT", withQuery(`${homePath(home)}/queue`, { ageMs, list }), {
+    const query = { ageMs, list, changeId: randomChangeId() };
+    const saved = await send<Item>("PUT", withQuery(`${homePath(home)}/queue`, query), {
       items: idsAtHome(entries),
       index: idsAtHome(entries.slice(0, index)).length,
       positionMs: Math.round(player.position.peek() * 1000),

@@ -41,7 +41,7 @@ export function PlayerBar() {
         <Position />
       </div>
       <div class="bar-end">
-        <FavouriteButton item={item} />
+        <FavouriteButton item={item} isAlone />
         <TracksButton />
         <PlayOnButton />
         <Button icon={mdiPlaylistPlay} label={t("Show the queue")} onClick={open} />

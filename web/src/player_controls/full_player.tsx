@@ -57,7 +57,7 @@ function FullPlayer({ close }: { close: () => void }) {
             )}
             <div class="now-title">
               <Words title={item.title} about={statusOf(item)} />
-              <FavouriteButton item={item} />
+              <FavouriteButton item={item} isAlone />
             </div>
             {item.audiobook ? <Speed /> : <Stars item={item} />}
             {item.kind === "video" && <RemoteOffers key={item.id} item={item} />}

@@ -35,6 +35,10 @@ export class ApiError extends Error {
   }
 }
 
+/** Whether the home says that it does not have what was asked for. */
+export const isGone = (error: unknown): boolean =>
+  error instanceof ApiError && [404, 410].includes(error.status);
+
 /** Counts the requests that were refused for want of a login. */
 export const refusals = signal(0);
 

@@ -1,6 +1,7 @@
 // Reads a home's library, or the part of it that a share link opens.
 
 import { listed, madeUp, monthName } from "../text/format";
+import { nextTurn, noteAnswers, withWaiting } from "./answers";
 import { get, getAgain, urlOf, withQuery, type Query } from "./client";
 import { offlineUrl, orKept } from "./offline";
 import { pictureKey } from "../store/copies";
@@ -23,9 +24,11 @@ export interface Listing {
   seed?: number;
   /** Narrows a view of films or series. */
   filter?: Query;
-  /** Only the home may answer, and not what is kept on this device. */
-  isFresh?: boolean;
+  isFresh?: Freshness;
 }
+
+/** True: only the home may answer, and not what is kept. "bare": also without the waiting changes. */
+type Freshness = boolean | "bare";
 
 export function homePath(home: string): string {
   return linkSecret ? `/shared/${linkSecret}` : `/homes/${home}`;
@@ -55,6 +58,13 @@ export function itemOf(home: string, item: Omit<Item, "home">): Item {
   return { ...item, home, title, artist, genre: listed(item.genre), ...month };
 }
 
+/** Every answer about items passes here. `turn` is from before the question. */
+function taken(home: string, answer: Omit<Item, "home">[], turn: number, isFresh?: Freshness) {
+  const items = answer.map((item) => itemOf(home, item));
+  noteAnswers(items, turn);
+  return isFresh === "bare" ? items : items.map(withWaiting);
+}
+
 /** Books, films and photo albums have lists of their own. A search finds them everywhere. */
 const musicViews =
   /^((recent-|played-)?albums|(album-)?artists|composers|genres|tracks|most-played|playlists)$/;
@@ -75,8 +85,9 @@ async function askPage(listing: Listing, paging: Query): Promise<Page> {
     ...(words && { q: words, view }),
     ...paging,
   };
+  const turn = nextTurn();
   const page = await getAgain<Page>(withQuery(`${homePath(home)}/${route}`, query));
-  return { ...page, items: page.items.map((item) => itemOf(home, item)) };
+  return { ...page, items: taken(home, page.items, turn, listing.isFresh) };
 }
 
 const isKept =
@@ -97,9 +108,10 @@ export function fetchPage(listing: Listing, paging: Query): Promise<Page> {
   return listing.isFresh ? ask() : orKept(ask, kept, isKept(listing.parent));
 }
 
-export function fetchItem(home: string, id: string, isFresh = false): Promise<Item> {
+export function fetchItem(home: string, id: string, isFresh?: Freshness): Promise<Item> {
   const path = `${homePath(home)}/items/${encodeURIComponent(id)}?followHeirs=true`;
-  const ask = async () => itemOf(home, await get<Item>(path));
+  const turn = nextTurn();
+  const ask = async () => taken(home, [await getAgain<Item>(path)], turn, isFresh)[0]!;
   return isFresh ? ask() : orKept(ask, () => keptItem(id), isKept(id));
 }
 
@@ -122,8 +134,8 @@ export async function fetchAll(listing: Listing, most = Infinity, offset = 0): P
   return items;
 }
 
-export async function fetchPhotoAlbums(home: string): Promise<Item[]> {
-  const all = await fetchAll({ home, view: "playlists", filter: { music: undefined } });
+export async function fetchPhotoAlbums(home: string, isFresh = false): Promise<Item[]> {
+  const all = await fetchAll({ home, view: "playlists", filter: { music: undefined }, isFresh });
   return all.filter(({ photoAlbum }) => photoAlbum);
 }
 
@@ -171,8 +183,9 @@ async function askQueue(listing: Listing, query: Query): Queued {
   const id = await idOf(listing);
   if (!id) return { items: await fetchAll(listing, Number(query.limit)), index: 0 };
   const path = withQuery(`${homePath(home)}/items/${id}/queue`, { sort, ...query });
+  const turn = nextTurn();
   const { items, index } = await get<ItemQueue>(path);
-  return { items: items.map((item) => itemOf(home, item)), index };
+  return { items: taken(home, items, turn), index };
 }
 
 /** Up to `most` files in a list and in the containers below it, in their order. */

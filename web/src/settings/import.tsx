@@ -2,7 +2,8 @@
 
 import { mdiEyeCheckOutline, mdiImport, mdiServerNetwork } from "@mdi/js";
 import { useState } from "preact/hooks";
-import { answer, messageOf, request, send, withQuery } from "../requests/client";
+import { answer, messageOf, request, withQuery } from "../requests/client";
+import { postOnce } from "../library/outbox";
 import { homePath } from "../requests/library";
 import type { ImportedFile, ImportedItem, PersonalImport, SubsonicExport } from "../api/types";
 import { facts } from "../text/format";
@@ -92,7 +93,7 @@ async function runImport(source: Job, isPreview: boolean): Promise<Report> {
       const comfort = isPreview ? "" : ` ${t("Importing again adds nothing twice.")}`;
       throw new Error(messageOf(error) + comfort);
     };
-    answers.push(await send<PersonalImport>("POST", path, piece).catch(failed));
+    answers.push(await postOnce<PersonalImport>(path, piece).catch(failed));
   }
   if (!isPreview) rereadMarks();
   const missing = answers.flatMap((one) => one.missing);

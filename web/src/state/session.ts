@@ -169,12 +169,13 @@ export async function loadSession(): Promise<void> {
   }
 }
 
-/** The app opens as it was left, until the home says otherwise. An invitation waits for that. */
+/** The app opens as it was left, until the home says otherwise. */
 async function recallSession(): Promise<void> {
   await recalled;
+  // An invitation waits for the home's word, unless the home is out of reach.
+  if (route.peek().parts[0] === "signin") await unlessOffline(new Promise(() => {}));
   const last = remembered.get("session") as [Session, Home[]] | undefined;
-  if (last && !session.peek() && route.peek().parts[0] !== "signin")
-    batch(() => ([session.value, homes.value] = last));
+  if (last && !session.peek()) batch(() => ([session.value, homes.value] = last));
 }
 
 /** The home answers a waiting request after 50 s. */

@@ -2,7 +2,7 @@
 
 import { computed, signal } from "@preact/signals";
 import type { Item } from "../api/types";
-import { folded } from "../text/typed";
+import type { search } from "../text/search";
 import { copyOf } from "./copies";
 import { recalled, remembered } from "./database";
 import { keeps, keptChildren, keptFiles, keptItems, withMarks } from "./keeps";
@@ -13,6 +13,11 @@ export interface Question {
   parent?: string;
   words?: string;
 }
+
+let find: typeof search | undefined;
+
+/** The search page brings the code that searches, which keeps it out of the first load. */
+export const connectSearch = (given: typeof search): void => void (find = given);
 
 const isAlbum = ({ collection }: Item) => collection === "album";
 const isAudio = ({ kind }: Item) => kind === "audio";
@@ -103,19 +108,19 @@ const groups = computed(() => {
     .filter((item) => isAudio(item) && !item.audiobook && !item.missing)
     .sort((a, b) => (a.disc ?? 1) - (b.disc ?? 1) || (a.track ?? 0) - (b.track ?? 0));
   for (const song of songs) {
-    const { home, albumId = "", albumArtist, year } = song;
+    const { home, albumId = "", albumArtist, year, genre } = song;
     const group = (collection: Item["collection"], id: string, title = ""): Item => ({
       ...{ home, id, title, collection },
       kind: "container",
     });
-    const album = { ...group("album", albumId, song.albumTitle ?? song.album), year };
+    const album = { ...group("album", albumId, song.albumTitle ?? song.album), year, genre };
     const work =
       keptItems.value.get(albumId) ??
       (albumId ? add({ ...album, artist: albumArtist ?? song.artist }, "album", song) : song);
     for (const { id, name, role } of song.artists ?? [])
       if (id) add(group("artist", id, name), role, work);
-    for (const genre of genreNames(song).flatMap((name) => genreNamed.get(home + name) ?? []))
-      add(genre, "genre", work);
+    for (const named of genreNames(song).flatMap((name) => genreNamed.get(home + name) ?? []))
+      add(named, "genre", work);
   }
   for (const season of keptItems.value.values()) {
     const { home, collection, seriesId: id, series: title = "", episodeCount = 0 } = season;
@@ -157,23 +162,18 @@ export function keptList({ home, view, parent, words }: Question): Item[] | unde
   const grouped = [...groups.peek().values()].filter(({ roles }) => roles.has(groupRole));
   const roots = (isChosen ? keeps.peek() : grouped).map(({ item }) => item);
   const all = isChosen || role ? roots : [...keptItems.peek().values(), ...roots];
-  const wanted = folded(words ?? "").split(/\s+/);
-  const fits = (item: Item) => {
-    const text = folded([item.title, item.artist, item.album, item.series, item.year].join(" "));
-    return wanted.every((word) => text.includes(word));
-  };
   // As at the home, only a search finds audiobooks among the music.
   const isMusic =
     !words && ["albums", "recent-albums", "tracks", "most-played"].includes(view ?? "");
   const found = all
     .filter((item) => isListed(withMarks(item)))
     .filter((item) => item.home === home && !item.missing && !(isMusic && item.audiobook))
-    .filter((item) => !words || fits(item))
     .map(shown);
   if (/^(continue|resume)$/.test(view ?? "")) return found.sort(byLastPlay);
   if (view === "most-played")
     return found.sort((one, other) => (other.playCount ?? 0) - (one.playCount ?? 0));
-  return isChosen ? found : found.sort((one, other) => one.title.localeCompare(other.title));
+  if (!isChosen) found.sort((one, other) => one.title.localeCompare(other.title));
+  return words ? find?.(words, found, [...keptItems.peek().values()]) : found;
 }
 
 /** Follows media/play_rule.cpp: a book goes on where it was left, and a series at its next episode. */

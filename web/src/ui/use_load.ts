@@ -6,6 +6,8 @@ export interface Load<T> {
   reload: () => void;
   /** Shows a value that another request has brought, and drops a load that is under way. */
   set: (value: T) => void;
+  /** As `set`, but loads nothing. */
+  replace: (value: T) => void;
 }
 
 /**
@@ -39,9 +41,10 @@ export function useLoad<T>(load: () => Promise<T>, key = "", everyMs = 0): Load<
     };
   }, [key, round, everyMs]);
   const reload = () => setRound((last) => last + 1);
+  const replace = (value: T) => setState({ key, value });
   const set = (value: T) => {
-    setState({ key, value });
+    replace(value);
     reload();
   };
-  return { ...(state.key === key && state), reload, set };
+  return { ...(state.key === key && state), reload, set, replace };
 }
