@@ -108,3 +108,30 @@ test("Safari keeps its own origin, and gets the subtitles in a playlist for AirP
   await page.evaluate(() => window.setReceiver("connected"));
   assert.match(await playAsReceiver(await sourceWhen(page, "it is sent", isForReceiver)), /Who/);
 });
+
+test("the disconnection that WebKit reports for a new source does not end AirPlay", async () => {
+  await page.evaluate(() => window.setReceiver("disconnected"));
+  await sourceWhen(page, "it is back", (url) => url.startsWith(`${named}/cast/`));
+  const plans: string[] = [];
+  page.on("request", (request) => request.url().includes("/playback") && plans.push(request.url()));
+  await page.locator("video").evaluate((film: HTMLVideoElement) => {
+    film.addEventListener("emptied", () => window.setReceiver("disconnected"));
+    film.addEventListener(
+      "loadedmetadata",
+      () => window.accepts && window.setReceiver("connected"),
+    );
+    window.accepts = true;
+    window.setReceiver("connected");
+  });
+  await sourceWhen(page, "it is sent", isForReceiver);
+  await plays(page, (await playback(page, "video")).time + 1, "video");
+  assert.equal(plans.length, 1);
+});
+
+test("a receiver that has left during a reload gives the film back", async () => {
+  await page.evaluate(() => {
+    window.accepts = false;
+    document.querySelector("video")?.dispatchEvent(new Event("error"));
+  });
+  await sourceWhen(page, "it is back", (url) => url.startsWith(`${named}/cast/`));
+});

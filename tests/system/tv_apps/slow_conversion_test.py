@@ -48,7 +48,9 @@ class SlowConversionTest(unittest.TestCase):
             make(cls.home.media / f"Mill (1990)/Mill (1990) - {name}.avi",
                  [f"testsrc2=s={size}:r=25:d=120"], "-c:v mpeg4 -g 100")
         make(cls.home.media / "Sun (2020).mkv", ["testsrc2=s=640x360:d=1,noise=alls=40:allf=t"],
-             "-preset ultrafast -pix_fmt yuv420p10le -color_trc smpte2084")
+             "-preset ultrafast -pix_fmt yuv420p10le -color_trc smpte2084 -colorspace bt2020nc"
+             " -color_primaries bt2020")
+        (cls.home.media / "Sun (2020).en.srt").write_text("1\n00:00:00,100 --> 00:00:00,900\nHi\n")
         cls.home.start()
 
     def plan(self, title, query="", status=None, **wish):
@@ -99,9 +101,15 @@ class SlowConversionTest(unittest.TestCase):
             wish = HDR_PLAYER | {"forReceiver": receiver, "hlsSubtitles": subtitles, "hdr": hdr}
             with self.subTest(query=query, **wish):
                 plan = self.plan("Sun", query, **wish)
-                is_media_playlist = query.endswith("true") and hdr and not subtitles
+                is_media_playlist = query.endswith("true") and hdr
                 self.assertEqual((plan["hls"], b"#EXT-X-STREAM-INF" in self.get(plan["url"])),
                                  (True, not is_media_playlist))
+
+    def test_a_receiver_that_needs_subtitles_is_also_offered_a_picture_without_hdr(self):
+        url = self.plan("Sun", "?mediaPlaylist=true", forReceiver=True, hlsSubtitles=True,
+                        subtitle=0, **HDR_PLAYER)["url"]
+        self.assertEqual(re.findall(rb"VIDEO-RANGE=(\w+)", self.get(url)), [b"PQ", b"SDR"])
+        self.assertTrue(self.get(self.entries(self.entries(url)[1])[0]))
 
     def test_a_flag_that_is_neither_true_nor_false_is_refused(self):
         self.assertIn("mediaPlaylist", self.plan("Sun", "?mediaPlaylist=maybe", 400)["detail"])

@@ -29,7 +29,9 @@ export async function castMusic(): Promise<void> {
   const deck = deckForReceiver();
   const { audio } = deck;
   // The song goes on from the same URL, and the next one is loaded as usual.
-  const giveBack = () => void (deck.urlForReceiver = undefined);
+  const giveBackIfAlone = () => {
+    if (audio.remote.state === "disconnected") deck.urlForReceiver = undefined;
+  };
   if (!deck.urlForReceiver) {
     deck.urlForReceiver = urlForReceiver;
     audio.disableRemotePlayback = false;
@@ -39,10 +41,12 @@ export async function castMusic(): Promise<void> {
       setTimeout(go, patienceMs);
     });
   }
-  audio.remote.ondisconnect = giveBack;
+  // WebKit also reports a disconnection for each new song, and then connects again.
+  audio.remote.ondisconnect = () => setTimeout(giveBackIfAlone, patienceMs);
+  audio.remote.onconnect = () => (deck.urlForReceiver = urlForReceiver);
   await audio.remote.prompt().catch(({ name }: Error) => {
     if (name === "InvalidAccessError") return tell(t("The music is ready. Tap the button again."));
     if (name !== "NotAllowedError") tell(t("This browser has found no TV to send it to."));
-    if (audio.remote.state === "disconnected") giveBack();
+    giveBackIfAlone();
   });
 }

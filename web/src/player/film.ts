@@ -42,6 +42,10 @@ const firstSegmentSecondsMax = 10;
 /** MAX_START_GAP_JUMP of hls.js. */
 const lateStartSeconds = 2;
 const firstPictureMs = 3000;
+/** After Hearth's own reload, a receiver has so long to take the new source. */
+const settlingSeconds = 3;
+/** A move of less than so many seconds is a skip, which others may follow at once. */
+const skipSeconds = 11;
 const isChromium = navigator.userAgent.includes("Chrome/");
 
 export const fetchHlsLibrary = () => import("hls.js/light").catch(() => undefined);
@@ -101,6 +105,10 @@ export class Film {
   /** How often the home has been asked in vain. */
   private tries = 0;
   private starvedSeconds = 0;
+  private unsettledSeconds = 0;
+  private hasIgnoredDisconnect = false;
+  /** The places that a run of skips passes are not saved, or the history would offer them. */
+  private skippingSeconds = 0;
   /** Rises with every load, so that whatever waits for an earlier one is dropped. */
   private round = 0;
   private timer: number | undefined;
@@ -123,14 +131,16 @@ export class Film {
     on("play", () => (this.shouldPlay = true));
     on("pause", () => !video.error && video.readyState > 0 && this.onPause());
     on("seeking", () => (this.position = video.currentTime));
-    on("seeked", () => video.paused && this.save());
+    on("seeked", () => video.paused && !this.skippingSeconds && this.save());
     on("error", () => this.onFailure("format"));
     on("waiting", () => this.changeWay() || this.watch());
     on("progress", () => video.readyState < 3 && !video.error && this.watch());
     on("canplay", () => this.intactUrl && clearTimeout(this.timer));
     document.addEventListener("visibilitychange", () => this.save(), { signal });
-    for (const name of "remote" in video ? ["connect", "disconnect"] : [])
-      video.remote.addEventListener(name, () => this.followReceiver(), { signal });
+    if ("remote" in video) {
+      video.remote.addEventListener("connect", () => this.followReceiver(), { signal });
+      video.remote.addEventListener("disconnect", () => this.onDisconnect(), { signal });
+    }
     signal.addEventListener(
       "abort",
       wifiOrigin.subscribe(() => this.changeWay()),
@@ -176,7 +186,20 @@ export class Film {
     this.play();
   }
 
+  /** WebKit also reports a disconnection whenever the source changes. */
+  private onDisconnect(): void {
+    this.hasIgnoredDisconnect = this.unsettledSeconds > 0;
+    if (!this.hasIgnoredDisconnect) this.followReceiver();
+  }
+
+  private settleReceiver(): void {
+    const isLoading = this.intactUrl && video.readyState < (video.paused ? 1 : 3);
+    if (this.unsettledSeconds > 0 && !isLoading) this.unsettledSeconds -= 1;
+    if (this.hasIgnoredDisconnect) this.onDisconnect();
+  }
+
   seek(seconds: number): void {
+    this.skippingSeconds = Math.abs(seconds - this.position) < skipSeconds ? 2 : 0;
     this.position = Math.max(0, Math.min(seconds, this.duration || seconds));
     video.currentTime = this.position;
   }
@@ -218,6 +241,7 @@ export class Film {
   }
 
   private unload(): void {
+    this.unsettledSeconds = settlingSeconds;
     this.round += 1;
     clearTimeout(this.timer);
     this.hls?.destroy();
@@ -257,7 +281,7 @@ export class Film {
       else this.start();
     }
     // A receiver's playlist has the subtitles, and a track could not take them from its origin.
-    showSubtitles(this.isCast ? undefined : subtitlesUrl(plan));
+    showSubtitles(this.isCast ? undefined : subtitlesUrl(plan), this.isCast);
   }
 
   /**
@@ -344,7 +368,7 @@ export class Film {
     const isBlind =
       !!this.status.peek().plan?.picture && video.videoWidth === 0 && !document.hidden;
     if (isBlind && this.position > this.loadedAt + 1) this.onFailure("format");
-    this.save("playing");
+    if (!this.skippingSeconds) this.save("playing");
   }
 
   private onPause(): void {
@@ -353,6 +377,8 @@ export class Film {
   }
 
   private onTick(): void {
+    this.settleReceiver();
+    if (this.skippingSeconds > 0 && --this.skippingSeconds === 0) this.save();
     if (this.source.startsWith("blob:")) return;
     const isStarved = !video.paused && video.readyState < 3 && this.tries === 0;
     this.starvedSeconds = Math.max(0, this.starvedSeconds + (isStarved ? 1 : -0.1));

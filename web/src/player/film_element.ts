@@ -24,9 +24,12 @@ addEventListener(
 );
 
 let shown: HTMLTrackElement | undefined;
+/** It outlasts the disconnection that WebKit reports when the source changes. */
+let isForReceiver = false;
 
 /** Shows the WebVTT file at `url`, or no subtitles. */
-export function showSubtitles(url: string | undefined): void {
+export function showSubtitles(url: string | undefined, isCast = false): void {
+  isForReceiver = isCast;
   if (url !== shown?.src) loadSubtitles(url);
 }
 
@@ -52,5 +55,5 @@ function loadSubtitles(url: string | undefined, tries = 0, wasServed = false): v
 
 // WebKit also shows a file's own subtitles, which would double the lines. A receiver has only those.
 video.textTracks.addEventListener("addtrack", ({ track }) => {
-  if (track && track !== shown?.track && !hasReceiver()) track.mode = "disabled";
+  if (track && track !== shown?.track && !isForReceiver) track.mode = "disabled";
 });
