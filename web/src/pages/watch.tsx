@@ -17,6 +17,7 @@ import {
   mdiVolumeOff,
 } from "@mdi/js";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
+import { hasVolume } from "../browser/volume";
 import { isOffline, withQuery } from "../requests/client";
 import { fetchItem } from "../requests/library";
 import type { Item } from "../api/types";
@@ -118,9 +119,6 @@ function usePlayback(film: Film) {
   return { isAwake, wake, sleep: () => setAwake(false) };
 }
 
-/** On iOS, only the buttons of the device set the volume. */
-const hasVolume = Object.assign(document.createElement("video"), { volume: 0.5 }).volume === 0.5;
-
 function Volume() {
   const level = video.muted ? 0 : video.volume;
   const change = (volume: number) => Object.assign(video, { volume, muted: false });
@@ -131,7 +129,7 @@ function Volume() {
         label={video.muted ? t("Unmute") : t("Mute")}
         onClick={toggleMute}
       />
-      {hasVolume && (
+      {hasVolume.value && (
         <input
           type="range"
           aria-label={t("Volume")}
@@ -152,7 +150,12 @@ function Controls({ film, next }: { film: Film; next?: Item }) {
   const openQuality = () => void openDialog(() => <QualityMenu film={film} />);
   return (
     <div class="theatre-bar bottom">
-      <SeekBar position={film.position} duration={film.duration} onSeek={(to) => film.seek(to)} />
+      <SeekBar
+        position={film.position}
+        duration={film.duration}
+        stepS={jumpS}
+        onSeek={(to) => film.seek(to)}
+      />
       <Button
         icon={video.paused ? mdiPlay : mdiPause}
         label={video.paused ? t("Play") : t("Pause")}

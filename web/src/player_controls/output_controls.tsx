@@ -14,6 +14,7 @@ import {
 } from "@mdi/js";
 import type { JSX } from "preact";
 import type { Item } from "../api/types";
+import { hasVolume } from "../browser/volume";
 import { isOffline, sentence } from "../requests/client";
 import { dialogs } from "../items/menu";
 import { tell } from "../state/notices";
@@ -72,7 +73,7 @@ export function OutputMark(): JSX.Element | null {
 /** Another output gets the volume when the thumb is let go. */
 export function Volume(): JSX.Element | null {
   const level = output.value.volume.value;
-  if (level === undefined) return null;
+  if (level === undefined || !(isRemote.value || hasVolume.value)) return null;
   const set = (event: JSX.TargetedEvent<HTMLInputElement>): void =>
     output.value.setVolume(event.currentTarget.valueAsNumber);
   const drag = (event: JSX.TargetedEvent<HTMLInputElement>): void => {

@@ -6,18 +6,20 @@ interface SeekBarProps {
   /** In seconds, as is the duration. */
   position: number;
   duration: number;
+  /** How far an arrow key moves. */
+  stepS?: number;
   onSeek: (seconds: number) => void;
 }
 
-/** Seeks when the thumb is let go. Arrow keys move by five seconds. */
-export function SeekBar({ position, duration, onSeek }: SeekBarProps) {
+/** Seeks when the thumb is let go. */
+export function SeekBar({ position, duration, stepS = 5, onSeek }: SeekBarProps) {
   const [dragged, setDragged] = useState<number>();
   const shown = Math.min(dragged ?? position, duration);
   const onKeyDown = (event: KeyboardEvent) => {
-    const by = { ArrowLeft: -5, ArrowDown: -5, ArrowRight: 5, ArrowUp: 5 }[event.key];
+    const by = { ArrowLeft: -1, ArrowDown: -1, ArrowRight: 1, ArrowUp: 1 }[event.key];
     if (by === undefined) return;
     event.preventDefault();
-    onSeek(Math.max(0, Math.min(duration, position + by)));
+    onSeek(Math.max(0, Math.min(duration, position + by * stepS)));
   };
   return (
     <div class="seek">
