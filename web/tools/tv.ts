@@ -16,9 +16,9 @@ const parts = [
 /** Both parts, with the largest catalogue and the script that loads it. */
 const allBytesMax = 60_000;
 
-/** Of the library's classes. No other script or JSON has these names, so they can be shortened. */
+/** Of the scripts' classes. No other script or JSON has these names, so they can be shortened. */
 const privateMembers =
-  /^(actions|isOnTabs|placeAt|pageBox|menuBox|isStarting|tabCells|nowPlaying|showMenu|setOpen|openPlace|addGrid|addButtons|playButtons|playText|whole|container|lettered|shelves|describe|addViewers|addRow|onHistoryBack|hero|stack|tabs|places|root|menu)$/;
+  /^(actions|isOnTabs|placeAt|pageBox|menuBox|isStarting|tabCells|nowPlaying|showMenu|setOpen|openPlace|addGrid|addButtons|playButtons|playText|whole|container|lettered|shelves|describe|addViewers|addRow|onHistoryBack|hero|stack|tabs|places|root|menu|isCueing|isPaused|setPaused|usesSpare|failures|failedRound|finishedUrl|onChange|isSent|hasFallback)$/;
 
 export function classicScript(entry: string, define?: Record<string, string>): string {
   const { outputFiles } = buildSync({

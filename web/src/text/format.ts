@@ -54,7 +54,10 @@ export function takenAt(item: Item): string {
 }
 
 /** The day on the camera's clock. TVs lack `dateStyle`. */
-export function dayOf({ takenAt, takenOffsetMinutes = 0 }: Item): string {
+export function dayOf({
+  takenAt,
+  takenOffsetMinutes = 0,
+}: Pick<Item, "takenAt" | "takenOffsetMinutes">): string {
   if (!takenAt) return "";
   const local = new Date(Date.parse(takenAt) + takenOffsetMinutes * 60_000);
   const parts = { day: "numeric", month: "long", year: "numeric", timeZone: "UTC" } as const;

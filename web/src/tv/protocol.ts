@@ -2,7 +2,10 @@
 
 import type { Item, SubtitleStyle } from "../api/types";
 
-export interface Track extends Pick<Item, "replayGain" | "chapters"> {
+export interface Track extends Pick<
+  Item,
+  "replayGain" | "chapters" | "takenAt" | "takenOffsetMinutes"
+> {
   kind: "audio" | "video" | "image";
   url: string;
   /** A conversion, for a browser that fails with `url`. */
@@ -17,6 +20,7 @@ export interface Track extends Pick<Item, "replayGain" | "chapters"> {
   /** A video of the family's own, which stands among photos. */
   clip?: boolean;
   episode?: boolean;
+  caption?: string;
   title: string;
   artist: string;
   album: string;

@@ -1,7 +1,7 @@
 // What a screen shows. All text from the home is set as text.
 
 import { indexAt } from "../play_rules/chapters";
-import { clock, facts } from "../text/format";
+import { clock, dayOf, facts } from "../text/format";
 import { isolated, t } from "../words/words";
 import type { State, Track } from "./protocol";
 
@@ -84,6 +84,9 @@ export function showProgress(track: Track | null, state: State, positionMs: numb
   const isSlide = track?.kind === "image" || track?.clip;
   const isBusy = state === "playing" || state === "ended" || (isSlide && state === "loading");
   part("bar").hidden = !track || (track.kind !== "audio" && !!isBusy);
+  // The former photo stays until the next one has arrived, and so does its label.
+  if (!isSlide || state !== "loading")
+    fill("label", isSlide ? facts(dayOf(track), track.caption) : "");
   if (!track) return;
   const word = state === "paused" ? t("Paused") : state === "loading" ? t("Loading") : "";
   const isPhoto = track.kind === "image";
