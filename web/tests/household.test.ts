@@ -335,7 +335,7 @@ longTest("a link and the timeline play as slide shows too", async () => {
   const timeline = await logIn();
   await go(timeline, "#/photos");
   await button(timeline, "2 Waves, Clip, 0:02").waitFor();
-  await shows(timeline, [...holiday].reverse().concat("Snow"));
+  await shows(timeline, ["Snow", ...holiday]);
 });
 
 // outputs.test.ts plays photos and a clip on a screen, from their folders.
@@ -348,11 +348,11 @@ longTest("the timeline plays on a screen", async () => {
   await button(phone, "Add a screen").click();
   await phone.getByLabel("Code").fill(await tv.innerText("#code"));
   await button(phone, "Add the screen").click();
-  await tv.locator('#photo[alt="3 Harbour"]').waitFor();
+  await tv.locator('#photo[alt="Snow"]').waitFor();
   await button(phone, /^Open the player/).click();
   await phone.locator(".queue .row", { hasText: "Snow" }).waitFor();
   const queued = await phone.locator(".queue .row .title").allTextContents();
-  assert.deepEqual(queued, ["3 Harbour", "2 Waves", "1 Beach", "Snow"]);
+  assert.deepEqual(queued, ["Snow", ...holiday]);
   await button(phone, "Close the player").click();
   const ordered = phone.waitForResponse(/\/renderers\/.*\/play$/);
   await button(phone.getByRole("main"), /^2 Waves, Clip/).click();

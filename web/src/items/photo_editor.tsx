@@ -33,7 +33,9 @@ export function PhotoEditor({ list, within, ...rest }: PhotoEditorProps) {
         (await dialogs()).sharePhotos(items),
       ),
     mayAskHome() && action(t("Add to album"), mdiPlaylistPlus, addToPlaylist),
-    action(t("Slide show"), mdiPlayBoxMultiple, (items) => playSlides(sequenceOf(items), 0)),
+    action(t("Slide show"), mdiPlayBoxMultiple, (items) =>
+      playSlides(sequenceOf(list.isNewestFirst ? [...items].reverse() : items), 0),
+    ),
     action(t("Download"), mdiDownload, async (items) => (await dialogs()).downloadPhotos(items)),
     album &&
       action(t("Move"), mdiImageMove, async (items) => (await dialogs()).movePhotos(album, items)),

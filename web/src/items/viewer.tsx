@@ -215,21 +215,29 @@ function Turns({
   );
 }
 
-/** The viewer's place in its list. It fetches what comes next. */
-function usePlace({ list, first, onTurn, close }: ViewerProps) {
+/** The viewer's `index` in its list, and its `place` in the order shown. It fetches what comes next. */
+function usePlace({ list, first, isShow, onTurn, close }: ViewerProps) {
+  const [hasBeenShow, setHasBeenShow] = useState(isShow);
+  const onward = hasBeenShow && list.isNewestFirst ? -1 : 1;
   const [wanted, setWanted] = useState(first);
   const total = list.total ?? 0;
   // The list can shrink, as the favourites do when a photo is unmarked.
   const index = Math.min(wanted, total - 1);
   useEffect(() => void (total === 0 && close()), [total]);
-  const [item, next] = [list.at(index), list.at(index + 1)];
-  const step = (by: number) => setWanted(Math.max(0, Math.min(total - 1, index + by)));
+  const [item, next] = [list.at(index), list.at(index + onward)];
+  const step = (by: number) => setWanted(Math.max(0, Math.min(total - 1, index + by * onward)));
   useEffect(() => list.want(Math.max(0, index - 2), Math.min(total - 1, index + 2)));
   useEffect(() => {
     if (next?.kind === "image") new Image().src = largeUrl(next) ?? "";
   }, [next?.id]);
   useLayoutEffect(() => onTurn(index), [index]);
-  return { index, total, item, step };
+  const beginShow = () => {
+    setHasBeenShow(true);
+    // From its last photo, a show starts over.
+    const [start, end] = list.isNewestFirst ? [total - 1, 0] : [0, total - 1];
+    if (index === end) setWanted(start);
+  };
+  return { index, place: onward > 0 ? index : total - 1 - index, total, item, step, beginShow };
 }
 
 function PhotoButtons({ list, album, item, index }: ViewerProps & { item: Item; index: number }) {
@@ -244,19 +252,20 @@ function PhotoButtons({ list, album, item, index }: ViewerProps & { item: Item; 
 
 export function Viewer(props: ViewerProps) {
   const { list, close } = props;
-  const { index, total, item, step } = usePlace(props);
+  const { index, place, total, item, step, beginShow } = usePlace(props);
   const size = item?.kind === "image" ? { x: item.width ?? 1, y: item.height ?? 1 } : undefined;
   const { zoom, handlers, change, toggle } = useZoom(index, size, (by) => step(by * rightward));
   const isTopmost = useIsTopmost();
   const show = useSlideShow({
     index,
     item,
-    isLast: index === total - 1,
+    isLast: place === total - 1,
     isHeld: zoom.scale > 1 || !isTopmost,
     startsAtOnce: props.isShow,
     next: () => step(1),
   });
   const turnShow = async () => {
+    if (!show.isOn && !isRemote.value) beginShow();
     if (show.isOn || !isRemote.value) return show.toggle();
     await sendSlides(list, index);
     close();
@@ -282,7 +291,7 @@ export function Viewer(props: ViewerProps) {
     >
       <div class="viewer-bar">
         <Button icon={mdiClose} label={t("Close")} onClick={close} />
-        <Caption item={item} index={index} total={total} isQuiet={show.isOn} />
+        <Caption item={item} index={place} total={total} isQuiet={show.isOn} />
         {size && (
           <Button
             icon={zoom.scale > 1 ? mdiMagnifyMinusOutline : mdiMagnifyPlusOutline}
@@ -297,13 +306,12 @@ export function Viewer(props: ViewerProps) {
         {!item &&
           (list.error ? <Failure error={list.error} retry={() => list.refresh()} /> : <Loading />)}
       </div>
-      <Turns index={index} total={total} step={step} />
+      <Turns index={place} total={total} step={step} />
       {total > 1 && (
         <Button
           icon={show.isOn ? mdiPause : mdiPlay}
           label={show.isOn ? t("Pause the slide show") : t("Start the slide show")}
           class="turn middle"
-          disabled={!show.isOn && index === total - 1}
           onClick={turnShow}
         />
       )}

@@ -25,6 +25,8 @@ const previewAfterMs = 500;
 
 /** Items by their index, as lists and the photo viewer read them. */
 export interface Sequence {
+  /** A slide show then runs from the end to the start, forwards in time. */
+  readonly isNewestFirst?: boolean;
   readonly total: number | undefined;
   readonly error: unknown;
   at(index: number): Item | undefined;

@@ -24,6 +24,7 @@ import { t } from "../words/words";
 
 /** The lists of all months as one. The months' counts give its layout before any photo is known. */
 class Timeline implements Sequence {
+  readonly isNewestFirst = true;
   readonly counts: number[];
   readonly total: number;
   private readonly months: { start: number; end: number; list: PagedList }[];
@@ -47,6 +48,11 @@ class Timeline implements Sequence {
   at(index: number): Item | undefined {
     const month = this.months.find(({ end }) => index < end);
     return month?.list.at(index - month.start);
+  }
+
+  /** The earliest photo of the month that has the photo `index`. */
+  startOfMonth(index: number): number {
+    return (this.months.find(({ end }) => index < end)?.end ?? this.total) - 1;
   }
 
   want(first: number, last: number): void {
@@ -103,7 +109,9 @@ function Months({ months }: { months: Item[] }) {
   useEffect(() => timeline.refresh(), [revision.value]);
   const options = titles.map((title, at): [string, string] => [`${at}`, title]);
   const jump = (at: string) => at && handle.current?.scrollToSection(Number(at));
-  const here = () => handle.current?.firstShown() ?? 0;
+  const lastShown = useRef(0);
+  // At the top, the newest month may have only a photo or two.
+  const here = () => timeline.startOfMonth(handle.current?.firstShown() || lastShown.current);
   const playOn = async () => {
     const first = here();
     (await dialogs()).playOn(() => playSlides(timeline, first));
@@ -146,7 +154,7 @@ function Months({ months }: { months: Item[] }) {
           titles={titles}
           shape={layouts.tiles.shape}
           cell={cell}
-          onRange={(first, last) => timeline.want(first, last)}
+          onRange={(first, last) => timeline.want(first, (lastShown.current = last))}
           handle={handle}
           reveal={lastSeenIn(timeline)}
           idAt={(index) => timeline.at(index)?.id}

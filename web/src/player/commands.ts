@@ -181,8 +181,11 @@ const sentSlidesMax = 2000;
 
 /** Plays the list from `first` on the chosen TV. */
 export async function sendSlides(list: Sequence, first: number): Promise<void> {
-  const items = await list.fetchFrom(first, sentSlidesMax);
-  const isCut = first + items.length < (list.total ?? 0);
+  const from = Math.max(0, first + 1 - sentSlidesMax);
+  const items = list.isNewestFirst
+    ? (await list.fetchFrom(from, first + 1 - from)).reverse()
+    : await list.fetchFrom(first, sentSlidesMax);
+  const isCut = list.isNewestFirst ? from > 0 : first + items.length < (list.total ?? 0);
   const cut = plural(
     items.length,
     "The next {n} photo is queued.",
