@@ -33,6 +33,7 @@ const fields: [string, string, Kind][] = [
   ["comment", t("Comment"), "text"],
   ["releasetype", t("Release type"), "text"],
   ["compilation", t("Compilation"), "flag"],
+  ["audiobook", t("Audiobook"), "flag"],
   ["bpm", "BPM", "number"],
   ["duration", t("Length in seconds"), "number"],
   ["bitrate", t("Bit rate in kbit/s"), "number"],

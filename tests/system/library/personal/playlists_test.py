@@ -5,6 +5,7 @@ import shutil
 import unittest
 
 from access.family_site import FamilySite, titles
+from ffmpeg_tools import make
 from outputs.dlna_site import write_track
 
 SHORE = ["01 Anchor.mp3", "02 Tide.mp3", "03 Gull.mp3"]
@@ -222,6 +223,19 @@ class PlaylistsTest(FamilySite):
         self.assertEqual((listed["comment"], listed["readonly"]), ("Two  spaces", True))
         self.assertEqual(titles(app("getPlaylist", id=listed["id"])["playlist"]["entry"]), ["Gull"])
         self.assertRegex(self.pc.run("library", "status"), r"wrong\.nsp: broken .*--rules")
+
+    def test_an_album_whose_photos_and_clips_are_all_missing_stays_an_album(self):
+        files = [make(self.media / "Trip/IMG_0001.jpg", ["color=tan:s=640x480"], "-frames 1"),
+                 make(self.media / "Trip/VID_20210501_100000.mp4", ["color=tan:s=64x36:d=1"], "")]
+        self.start()
+        self.pc.run("playlist", "create", "Trip", *self.ids("photos").values(),
+                    *self.ids("clips").values())
+        for file in files:
+            file.unlink()
+        self.rescan()
+        (album,) = self.view("playlists")
+        self.assertEqual((album.get("photoAlbum"), album["missingCount"]), (True, 2))
+        self.assertFalse(self.app()("getPlaylists")["playlists"].get("playlist"))
 
 
 if __name__ == "__main__":

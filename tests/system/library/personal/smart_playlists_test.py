@@ -102,6 +102,51 @@ class SmartPlaylistsTest(FamilySite):
         self.assertIn("there is no playlist",
                       self.create(ben, "Spy", only(inside(name="Banned")))["problem"])
 
+    def test_audiobooks_are_left_out_unless_a_rule_asks_for_them(self):
+        write_track(self.media / "Audiobooks/Saga/1.mp3", TIT2="Part", TPE1="Cy", TALB="Saga",
+                    TCON="Fantasy")
+        songs, unplayed = "tide Gull Calm Scary", {"is": {"playCount": 0}}
+        self.write("File.nsp", only(unplayed, sort="filePath"))
+        self.start()
+        ann = self.phone()
+        self.pc.run("playlist", "create", "Shelf", self.ids()["Part"])
+        cases = {
+            "Unplayed": (only(unplayed), songs),
+            "Not jazz": (only({"isNot": {"genre": "Jazz"}}), "Calm Scary"),
+            "MP3": (only({"is": {"fileType": "mp3"}}), songs),
+            "Jazz or unplayed": ({"any": [JAZZ, unplayed]}, songs),
+            "Of unplayed": (only(inside(name="Unplayed")), songs),
+            "No books": (only({"is": {"audiobook": False}}, {"is": {"artist": "Cy"}}), ""),
+            "Books": (only({"is": {"audiobook": True}}, unplayed), "Part"),
+            "Folder": (only({"startsWith": {"filePath": "Audiobooks/"}}), "Part"),
+            "Genre": (only({"is": {"genre": "Fantasy"}}, inside(name="Unplayed")), "Part"),
+            "Author or jazz": ({"any": [{"is": {"artist": "Cy"}}, JAZZ]}, "tide Gull Part"),
+            "Of shelf": (only(inside(name="Shelf"), unplayed), "Part")}
+        for name, (rules, _) in cases.items():
+            self.create(ann, name, rules)
+        self.assertEqual(self.songs_of(ann), {"File": songs, "Shelf": "Part",
+                                              **{name: each[1] for name, each in cases.items()}})
+
+    def test_a_rule_goes_on_naming_a_playlist_that_is_renamed(self):
+        self.start()
+        self.pc.run("person", "add", "Ben", "--folder", "Music/Children")
+        ann, ben = self.phone(), self.phone("--person", "Ben")
+        best = ben.call("POST", f"{ben.home}/playlists",
+                        {"name": "Best", "items": [self.ids()["Calm"]], "shared": True})["id"]
+        self.pc.run("playlist", "create", "Private", self.ids()["Gull"])
+        self.create(ann, "In", only({"any": [inside(name="best")]}))
+        rest = self.create(ben, "Rest", only({"notInPlaylist": {"name": "Best"}}))["id"]
+        # Ann has a playlist of the second name, which her rule must not come to mean.
+        for name in ("Top", "Private", "Again"):
+            ben.call("PATCH", f"{ben.home}/playlists/{best}", {"name": name})
+            found = self.songs_of(ann)
+            self.assertEqual((found["In"], found["Rest"]), ("Calm", "Scary"), name)
+            self.assertEqual(ben.call("GET", f"{ben.home}/items/{rest}")["rules"],
+                             only({"notInPlaylist": {"name": name}}))
+        ben.send("DELETE", f"/api/v1/{ben.home}/playlists/{best}")
+        self.assertEqual(ben.call("GET", f"{ben.home}/items/{rest}")["problem"],
+                         'there is no playlist "Again": correct or remove that rule')
+
     def test_rules_that_cannot_work_are_named_until_they_are_mended(self):
         def problems():
             return {each["path"].split("/")[-1]: each["detail"]
