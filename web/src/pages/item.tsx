@@ -135,8 +135,12 @@ function Hero({ item, contents, children }: HeroProps) {
       </div>
       <div class="buttons">
         {children}
-        {!isView && <FavouriteButton item={item} />}
-        {!isView && <MoreButton item={item} contents={contents} />}
+        {!isView && (
+          <span class="buttons">
+            <FavouriteButton item={item} />
+            <MoreButton item={item} contents={contents} />
+          </span>
+        )}
       </div>
     </div>
   );
@@ -147,9 +151,7 @@ function layoutOf(item: Item, children: Item[]): Layout {
   if (item.collection === "month" || item.photoAlbum) return "tiles";
   const isVisual = ({ kind }: Item) => kind === "image" || kind === "video";
   const isAlbumOfPhotos = children.every(isVisual) && children.some(({ kind }) => kind === "image");
-  // The home cannot tell an album from a playlist once all of its photos are missing.
-  const mayBeAlbum = item.collection !== "playlist" || !item.childCount;
-  return isAlbumOfPhotos && mayBeAlbum ? "tiles" : "rows";
+  return isAlbumOfPhotos && item.collection !== "playlist" ? "tiles" : "rows";
 }
 
 function Container({ item }: { item: Item }) {
