@@ -45,6 +45,7 @@ function offerWindows(tools) {
     await ask(`demo/tvs/${encodeURIComponent(code)}`, "POST");
     form.reset();
     form.hidden = true;
+    part("tv").focus();
     write(part("tv-about"), "The TV is approved. Use the arrow keys and Enter there.");
   };
   form.onsubmit = (event) => {
@@ -54,63 +55,69 @@ function offerWindows(tools) {
   part("home").hidden = false;
 }
 
-/**
- * Plays the film, and returns a function that says for how many milliseconds it has stood still.
- * @type {(tools: PageTools) => () => number}
- */
-function playFilm(tools) {
-  const video = /** @type {HTMLVideoElement} */ (tools.part("film"));
+/** @type {(tools: PageTools) => DemoFilm} */
+function playFilm({ ask, part, write }) {
+  const video = /** @type {HTMLVideoElement} */ (part("film"));
   let pausedMs = 0;
   let since = 0;
+  let place = 0;
   const stall = () => (since ||= performance.now());
   const stalledMs = () => pausedMs + (since && performance.now() - since);
   video.onwaiting = () => video.seeking || stall();
-  video.onplaying = () => ([pausedMs, since] = [stalledMs(), 0]);
+  const endStall = () => ([pausedMs, since] = [stalledMs(), 0]);
+  video.onplaying = endStall;
+  video.onpause = () => video.error ?? endStall();
+  const isPaused = () => video.paused && video.played.length > 0 && !video.ended && !video.error;
+  /** @type {(why: string) => void} */
+  const retry = (why) => {
+    write(part("film-error"), why);
+    stall();
+    setTimeout(start, 1000);
+  };
   const load = async () => {
     /** @type {{ title: string, url: string }} */
-    const { title, url } = await tools.ask("demo/film");
-    let place = 0;
-    // Each query makes another URL, which the browser cannot play from its cache without a stream.
-    const start = () => (video.src = `${url}?start=${Date.now()}#t=${place}`);
+    const { title, url } = await ask("demo/film");
     video.ariaLabel = title;
-    video.onended = () => {
-      place = 0;
-      start();
-    };
-    // The gateway gives up when no super-peer is left, so the film is loaded again at its place.
-    video.onerror = () => {
-      place = video.currentTime || place;
-      if (place === 0) {
-        const text = `${title} does not play. It needs a super-peer, and a format of this browser.`;
-        return tools.write(tools.part("order-error"), text);
-      }
-      stall();
-      setTimeout(start, 1000);
-    };
+    // Each query makes another URL, which the browser cannot play from its cache without a stream.
+    video.src = `${url}?start=${Date.now()}#t=${place}`;
+  };
+  const start = () => void load().catch((/** @type {Error} */ { message }) => retry(message));
+  video.onloadeddata = () => write(part("film-error"), "");
+  video.onended = () => {
+    place = 0;
     start();
   };
-  reportTo(tools, "order-error", load());
-  return stalledMs;
+  // The gateway gives up when no super-peer is left, so the film is loaded again at its place.
+  video.onerror = () => {
+    place = video.currentTime || place;
+    const text = `${video.ariaLabel} does not play. It needs a super-peer, and a format of this browser.`;
+    retry(place === 0 ? text : "");
+  };
+  start();
+  return { stalledMs, isPaused };
 }
 
 /**
  * Begins to measure the loss of `lost`, by the snapshots that follow.
  * @param {DrawnServer[]} lost
  * @param {DrawnServer[]} before
- * @param {() => number} stalledMs
+ * @param {DemoFilm} film
  * @returns {Measurement}
  */
-function measure(lost, before, stalledMs) {
+function measure(lost, before, { stalledMs, isPaused }) {
   const [began, stalledBefore] = [performance.now(), stalledMs()];
   const ids = new Set(lost.map(({ id }) => id));
   const led = total(lost, "leads");
   const carriers = lost.filter(({ role, streams }) => role === "super-peer" && streams > 0);
   let moved = "";
   let elected = "";
+  let wasPaused = isPaused();
   return (servers, isOver) => {
     const pause = seconds(stalledMs() - stalledBefore);
-    const paused =
-      pause === seconds(0) ? "The film did not pause." : `The film paused for ${pause}.`;
+    const isUnharmed = pause === seconds(0);
+    wasPaused ||= isUnharmed && !isOver && isPaused();
+    const played = isUnharmed ? "The film did not pause." : `The film paused for ${pause}.`;
+    const paused = wasPaused ? "The film was not playing." : played;
     if (isOver) return [led > 0 ? elected : "", carriers.length > 0 ? moved : "", paused];
     const after = seconds(performance.now() - began);
     const others = servers.filter(({ id }) => !ids.has(id));
@@ -140,11 +147,29 @@ function order(tools, processes, verb) {
   reportTo(tools, "order-error", Promise.all(orders));
 }
 
+/**
+ * While no directory answers, the supervisor still knows which servers there are, and which are down.
+ * @type {(servers: DrawnServer[], processes: DemoServer[]) => DrawnServer[]}
+ */
+function withSupervisorsView(servers, processes) {
+  /** @type {(process: DemoServer) => DrawnServer} */
+  const drawn = ({ id, name, role, region }) => ({
+    ...{ id: id.slice(0, 8), name, role, region, label: `${region} ${role}` },
+    ...{ state: "unknown", leads: 0, homes: 0, streams: 0 },
+  });
+  return (servers.length > 0 ? servers : processes.map(drawn)).map((server) => {
+    const process = processes.find(({ id }) => id.slice(0, 8) === server.id);
+    return process?.state === "down" && server.state === "unknown"
+      ? { ...server, state: "down" }
+      : server;
+  });
+}
+
 /** @type {(tools: PageTools, hasSampleHome: boolean) => Demo} */
 export function startDemo(tools, hasSampleHome) {
   const { ask, part, write } = tools;
   if (hasSampleHome) offerWindows(tools);
-  const stalledMs = playFilm(tools);
+  const film = playFilm(tools);
   /** @type {DemoServer[]} */
   let processes = [];
   /** @type {DrawnServer[]} */
@@ -161,7 +186,7 @@ export function startDemo(tools, hasSampleHome) {
   /** @type {(servers: DrawnServer[], region?: string) => void} */
   const kill = (servers, region) => {
     const lost = all.filter(({ id }) => servers.some((server) => server.id === id));
-    [measured, isOver] = [measure(lost, all, stalledMs), false];
+    [measured, isOver] = [measure(lost, all, film), false];
     const isSecond = processesOf(all.filter((each) => each.region !== region)).some(isKilled);
     nameDrill(tools, region ? (isSecond ? "regions" : "region") : (lost[0]?.role ?? "region"));
     order(tools, processesOf(lost), "kill");
@@ -186,18 +211,23 @@ export function startDemo(tools, hasSampleHome) {
       return own.length > 0 ? button : undefined;
     },
     async follow(servers) {
-      [all, processes] = [servers, await ask("demo/servers")];
+      processes = await ask("demo/servers");
+      all = withSupervisorsView(servers, processes);
       part("edges-about").hidden = !all.some(({ role }) => role === "edge");
       const carrier = all.find(({ role, streams }) => role === "super-peer" && streams > 0)?.region;
       const where = carrier && `The film streams through the region ${carrier}.`;
-      write(part("film-about"), where ?? "No stream passes the servers now.");
+      const isKnown = all.every(({ state }) => state !== "unknown");
+      write(part("film-about"), where ?? (isKnown ? "No stream passes the servers now." : ""));
       const killed = processes.filter(isKilled);
-      const carrying = all.filter(({ region }) => region === carrier);
-      const lose = carrier ? `Lose the region ${carrier}` : "";
+      // The button stays while no stream passes, or it would lose the focus.
+      const target = carrier ?? all[0]?.region;
+      const carrying = all.filter(({ region }) => region === target);
+      const lose = carrier ? `Lose the region ${carrier}` : "Lose a region";
       write(part("lose"), killed.length > 0 ? "Bring everything back" : lose);
-      part("lose").onclick = () => (killed.length > 0 ? start(killed) : kill(carrying, carrier));
+      part("lose").onclick = () => (killed.length > 0 ? start(killed) : kill(carrying, target));
       const lines = measured(all, isOver).map((line) => write(document.createElement("p"), line));
       part("measured").replaceChildren(...lines);
+      return all;
     },
   };
 }

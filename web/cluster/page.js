@@ -73,7 +73,7 @@ function serversOf({ servers = [], findings = [], demo: isDemo }) {
 let findingsShown = "";
 
 /** @type {(answer: ClusterAnswer, servers: DrawnServer[]) => void} */
-function showFindings({ findings, warnings = [] }, servers) {
+function showFindings({ findings, warnings = [], demo: isDemo }, servers) {
   // The picture is some seconds ahead of the findings, which must not contradict it meanwhile.
   // No finding need follow for an edge, because no node list has it.
   const missing = servers.filter(({ state }) => state === "down");
@@ -92,7 +92,8 @@ function showFindings({ findings, warnings = [] }, servers) {
   /** @type {(className: string, text: string) => HTMLElement} */
   const item = (className, text) => Object.assign(write(make("li"), text), { className });
   const items = (findings ?? []).map(({ text, alert, runbook }) => {
-    const shown = item("", text);
+    // The numbers of Raft groups tell a visitor nothing.
+    const shown = item("", isDemo ? text.replace(/^group [\d, ]+:/, "For some accounts:") : text);
     const title = make("summary", `Runbook: ${alert}`);
     if (runbook) shown.append(make("details", title, write(make("p"), runbook)));
     return shown;
@@ -115,10 +116,11 @@ async function look() {
   if (answer.demo && !demo) {
     demo = (await import("./demo.js")).startDemo({ ask, part, write }, answer.demo.hasSampleHome);
   }
-  const unknown = { leads: 0, homes: 0, streams: 0 };
+  const unknown = { state: /** @type {const} */ ("unknown"), leads: 0, homes: 0, streams: 0 };
   servers = answer.error ? servers.map((each) => ({ ...each, ...unknown })) : serversOf(answer);
-  await demo?.follow(servers);
+  servers = (await demo?.follow(servers)) ?? servers;
   part("cluster").hidden = false;
+  part("cluster").classList.remove("stale");
   if (answer.name && !answer.demo) {
     const name = answer.domain ? `${answer.domain} (${answer.name})` : answer.name;
     write(part("name"), name);
@@ -126,17 +128,23 @@ async function look() {
   }
   window.drawCluster(part("picture"), { regions: [], servers }, demo?.buttonFor);
   showFindings(answer, servers);
+  if (answer.error && demo) return "No directory is running, so nobody can find a home.";
   return answer.error ?? "";
+}
+
+/** @type {(error: Error) => string} Without its server, the page knows nothing about the present. */
+function showEnd({ message }) {
+  part("cluster").classList.add("stale");
+  for (const id of ["verdict", "film-about", "lose"]) write(part(id), "");
+  return message;
 }
 
 takeToken();
 addEventListener("hashchange", takeToken);
 for (;;) {
   if (!document.hidden) {
-    const error = await look().catch((/** @type {Error} */ { message }) => message);
+    const error = await look().catch(showEnd);
     write(part("error"), error);
-    part("picture").classList.toggle("stale", error !== "");
-    if (error) write(part("verdict"), "");
   }
   await new Promise((settle) => setTimeout(settle, pauseMs));
 }

@@ -51,6 +51,7 @@
 .hcp-troubled .hcp-facts { color: var(--hcp-warn); }
 .hcp-down { background: var(--hcp-down-fill); border-color: var(--hcp-down); }
 .hcp-down .hcp-facts { color: var(--hcp-down); }
+.hcp-unknown { border-color: var(--hcp-muted); }
 .hcp-leads { display: flex; flex-wrap: wrap; gap: 2px; min-height: 7px; margin-top: .25rem; }
 .hcp-lead { width: 7px; height: 7px; border-radius: 50%; background: var(--hcp-lead); }
 .hcp-dense { grid-template-columns: repeat(auto-fit, minmax(min(14.5rem, 100%), 1fr)); }
@@ -84,7 +85,7 @@
 
   /** @type {(server: DrawnServer) => string[]} */
   const factsOf = ({ role, state, leads, homes, streams, drained }) => {
-    if (state === "down") return ["down"];
+    if (state === "down" || state === "unknown") return [state];
     const facts = {
       directory: [leads > 0 ? `leads ${counted(leads, "group")}` : "follows"],
       "super-peer": [counted(homes, "home"), counted(streams, "stream")],
@@ -134,13 +135,15 @@
       const tiles = own.map((server) => tileOf(server, buttonFor));
       if (own.length > 0) card.append(box("lane", title), box("tiles", ...tiles));
     }
+    const isKnown = running.every(({ state }) => state !== "unknown");
+    const homes = total("super-peer", "homes");
     const column = box(
       `column ${isLost ? "lost" : ""} ${streams > 0 ? "flowing" : ""}`,
-      box("end", `${counted(streams, "stream")} to players`),
+      box("end", isKnown ? `${counted(streams, "stream")} to players` : "streams unknown"),
       box("wire"),
       card,
       box("wire"),
-      box("end", `${counted(total("super-peer", "homes"), "home")} attached`),
+      box("end", isKnown ? `${counted(homes, "home")} attached` : "homes unknown"),
     );
     column.setAttribute("role", "group");
     column.setAttribute("aria-label", `Region ${region}`);
@@ -160,6 +163,12 @@
       picture.append(columnOf(region, own, buttonFor));
     }
     // An unchanged picture stays, and with it the selection, the focus and the animation.
-    if (!element.firstChild?.isEqualNode(picture)) element.replaceChildren(picture);
+    if (element.firstChild?.isEqualNode(picture)) return;
+    // Otherwise the focus goes to the button in the same place, whose label may have changed.
+    const focused = [...element.querySelectorAll("button")].findIndex((each) =>
+      each.matches(":focus"),
+    );
+    element.replaceChildren(picture);
+    picture.querySelectorAll("button")[focused]?.focus({ preventScroll: true });
   };
 }

@@ -7,7 +7,8 @@ interface DrawnServer {
   name: string;
   role: ServerRole;
   region: string;
-  state: "up" | "troubled" | "down";
+  /** "unknown": no directory answers that could tell. */
+  state: "up" | "troubled" | "down" | "unknown";
   /** The groups that a directory leads. */
   leads: number;
   /** The homes that are attached to a super-peer. */
@@ -60,6 +61,8 @@ interface ClusterAnswer {
 interface DemoServer {
   name: string;
   id: string;
+  role: ServerRole;
+  region: string;
   state: "starting" | "serving" | "paused" | "down";
 }
 
@@ -71,8 +74,15 @@ interface PageTools {
   write: (element: HTMLElement, text: string) => HTMLElement;
 }
 
+interface DemoFilm {
+  /** For how long it has waited for data so far. */
+  stalledMs: () => number;
+  /** Whether the visitor has paused it, or the browser has because it is out of view. */
+  isPaused: () => boolean;
+}
+
 interface Demo {
   buttonFor: ButtonFor;
-  /** Call it with each new snapshot, before that is drawn. */
-  follow: (servers: DrawnServer[]) => Promise<void>;
+  /** Call it with each new snapshot, and draw what it returns. It knows which servers it has killed. */
+  follow: (servers: DrawnServer[]) => Promise<DrawnServer[]>;
 }

@@ -129,6 +129,63 @@ test("one server is killed and started", async () => {
   await region("ap").getByText("down", { exact: true }).waitFor({ state: "hidden" });
 });
 
+const filmTime = async () => (await playback(page, "#film")).time;
+const focused = () => page.evaluate(() => document.activeElement?.ariaLabel);
+
+test("a button keeps the focus", async () => {
+  await button(page, "Kill ap/directory/1").focus();
+  for (const next of ["Start", "Kill"]) {
+    await page.keyboard.press("Enter");
+    await button(page, `${next} ap/directory/1`).waitFor();
+    assert.equal(await focused(), `${next} ap/directory/1`);
+  }
+  await region("ap").getByText("down", { exact: true }).waitFor({ state: "hidden" });
+});
+
+test("a film that the visitor has paused is not said to have played on", async () => {
+  await plays(page, 1, "#film");
+  await page.locator("#film").evaluate((film: HTMLVideoElement) => film.pause());
+  await button(page, /^Lose (the|a) region/).click();
+  await says(page, /The film was not playing|The film did not pause/);
+  assert.doesNotMatch(await page.innerText("#measured"), /did not pause/);
+  await button(page, "Bring everything back").click();
+  await says(page, "finds nothing wrong");
+});
+
+test("all regions are shown as down, also after a reload, and the film returns with them", async () => {
+  for (const name of ["eu", "us", "ap"]) await button(page, `Lose ${name}`).click();
+  for (const step of ["lost", "reloaded"]) {
+    await says(page, "No directory is running");
+    for (const name of ["eu", "us", "ap"]) await says(page, `${name} is down`);
+    assert.equal(await page.innerText("#verdict"), "6 down");
+    assert.doesNotMatch(await page.innerText("main"), /follows|\.sock|\/overview/);
+    await inspect(page, `demo with all regions ${step}`);
+    if (step === "lost") await page.reload();
+  }
+  await says(page, "does not play");
+  assert.equal(await filmTime(), 0);
+  await button(page, "Bring everything back").click();
+  await plays(page, 1, "#film");
+  assert.ok(await page.locator("#film-error").isHidden());
+});
+
+test("a finding names no groups, and an ended demo says nothing of its film", async () => {
+  const ending = await open(site.login);
+  await says(ending, "The film streams through");
+  const findings = [{ text: "group 1, 2, 3: no leader", alert: "", runbook: "" }];
+  await ending.route("**/api/cluster", async (route) => {
+    const shown = (await (await route.fetch()).json()) as object;
+    await route.fulfill({ json: { ...shown, findings } });
+  });
+  await says(ending, "For some accounts: no leader");
+  await ending.route("**/api/**", (route) => route.abort());
+  await says(ending, "has ended");
+  assert.doesNotMatch(await ending.innerText("main"), /The film streams|Lose the region/);
+  await screenshot(ending, "demo ended");
+  await ending.unrouteAll({ behavior: "ignoreErrors" });
+  await ending.close();
+});
+
 test("a visitor learns what Hearth is, and a phone keeps the film in view", async () => {
   const narrow = await open(site.login, phone);
   await says(narrow, "Hearth plays the music, films and photos");

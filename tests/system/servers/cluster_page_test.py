@@ -168,6 +168,18 @@ class ButtonsTest(unittest.TestCase):
             self.assertIn(status, (400, 404), name)
         self.assertEqual(self.killed(), [])
 
+    def test_ordered_deaths_are_no_crash_loop(self):
+        def serves():
+            processes = self.cluster.order({"order": "status"})["processes"]
+            return all(each["state"] == "serving" for each in processes)
+
+        for _ in range(4):
+            for button in "kill", "start":
+                self.page.request(f"/api/demo/servers/super-peer-us/{button}", "POST")
+                wait_for(button, lambda button=button: serves() == (button == "start"))
+        folder = self.cluster.one("super-peer", "us")["data"]
+        self.assertEqual(len((pathlib.Path(folder) / "starts").read_text().splitlines()), 1)
+
     def test_a_home_with_the_owners_media_is_not_opened(self):
         self.assertEqual(self.page.request("/api/demo/windows/player", "POST")[0], 404)
 
