@@ -7,6 +7,7 @@ import { isConfirmed } from "./requests/offline";
 import type { Setup } from "./api/types";
 import { useLoad } from "./ui/use_load";
 import { openViewer } from "./items/open_viewer";
+import { watchAccess } from "./player/access_watch";
 import { keepOutputChosen } from "./player/choice";
 import { redirectFilms } from "./player/commands";
 import { connectMediaSession, film } from "./player/media_session";
@@ -24,16 +25,7 @@ import { keepAppCopy, opensOffline } from "./state/app_copy";
 import "./state/invitation";
 import { tell } from "./state/notices";
 import { go, replace, route } from "./state/router";
-import {
-  can,
-  connectionError,
-  isSignedIn,
-  lastPage,
-  loadSession,
-  session,
-  signedIn,
-  watchLogin,
-} from "./state/session";
+import { can, connectionError, isSignedIn, lastPage, loadSession, session } from "./state/session";
 import { keepWifiChecked } from "./state/wifi";
 import { allCopies } from "./store/copies";
 import { keeps } from "./store/keeps";
@@ -109,10 +101,6 @@ function onKeyDown(event: KeyboardEvent): void {
   }
 }
 
-const playsWithLogin = computed(
-  () => !!signedIn()?.login && (player.isPlaying.value || !!film.value),
-);
-
 const hasKeeps = computed(() => keeps.value.length > 0);
 const usesStore = computed(
   () => hasKeeps.value || allCopies().size > 0 || player.state.value === "playing",
@@ -134,7 +122,6 @@ const loadOfflineParts = () =>
 effect(() => void (usesStore.value && !linkSecret && import("./keeping/main").catch(() => {})));
 effect(() => void (hasKeeps.value && isConfirmed.value && loadOfflineParts().catch(() => {})));
 effect(() => void (current.value?.resumeFromMs && import("./player/way_back").catch(() => {})));
-effect(() => (playsWithLogin.value ? watchLogin() : undefined));
 addEventListener("keydown", onKeyDown);
 connectViewer(openViewer);
 connectMediaSession();
@@ -142,6 +129,7 @@ connectSpaceBar();
 keepMixFilled();
 redirectFilms();
 keepWifiChecked();
+watchAccess();
 if (!linkSecret) keepOutputChosen();
 if (!linkSecret) keepQueueAtHome();
 if (!linkSecret && opensOffline) keepAppCopy(() => player.isPlaying.peek() || !!film.peek());

@@ -7,6 +7,7 @@ import type { Shared } from "../api/types";
 import { when } from "../text/format";
 import { useLoad } from "../ui/use_load";
 import { PlayerBar } from "../player_controls/controls";
+import { whilePlaying } from "../player/access_watch";
 import * as player from "../player/player";
 import { queueOf } from "../play_rules/queue";
 import { route } from "../state/router";
@@ -17,9 +18,15 @@ import { t } from "../words/words";
 
 const checkMs = 30_000;
 
+const isRefusal = (error: unknown) =>
+  error instanceof ApiError && [401, 403, 404, 410].includes(error.status);
+
 export function SharedPage() {
   const { value, error, reload } = useLoad(() => get<Shared>(homePath("")), "", checkMs);
-  const isOver = error instanceof ApiError && [401, 403, 404, 410].includes(error.status);
+  const isOver = isRefusal(error);
+  const onFailure = (failure: unknown) =>
+    isRefusal(failure) ? reload() : Promise.reject(failure as Error);
+  useEffect(() => whilePlaying((wait) => wait(homePath("")).catch(onFailure)), []);
   useEffect(() => void (isOver && player.load(queueOf([]))), [isOver]);
   if (isOver) {
     return (

@@ -4,19 +4,17 @@ import { batch, computed, effect, signal } from "@preact/signals";
 import type { VNode } from "preact";
 import { stored } from "../browser/storage";
 import {
-  answer,
   ApiError,
   get,
   isOffline,
   refusals,
-  request,
   send,
   unreachable,
   withQuery,
 } from "../requests/client";
 import { linkSecret } from "../requests/library";
 import { isConfirmed, unlessOffline } from "../requests/offline";
-import { isSilent, onReturn, pauseUntilNews } from "../requests/silence";
+import { isSilent, onReturn } from "../requests/silence";
 import type { Ability, Home, Homes, Item, LoginRevocation, Session } from "../api/types";
 import {
   claim,
@@ -176,32 +174,6 @@ async function recallSession(): Promise<void> {
   if (route.peek().parts[0] === "signin") await unlessOffline(new Promise(() => {}));
   const last = remembered.get("session") as [Session, Home[]] | undefined;
   if (last && !session.peek()) batch(() => ([session.value, homes.value] = last));
-}
-
-/** The home answers a waiting request after 50 s. */
-const loginPatienceMs = 60_000;
-
-/** What is buffered plays on without a request, so one waits at the home for the login's end. */
-export function watchLogin(): () => void {
-  const abort = new AbortController();
-  const options = { waitsUntil: abort.signal, patienceMs: loginPatienceMs };
-  const watch = async () => {
-    for (let pauseMs = 1000; !abort.signal.aborted;) {
-      const pause = pauseUntilNews(pauseMs);
-      // With the screen locked, only this finds out that a failure is over.
-      if (document.hidden && connectionError.peek()) await loadHomes();
-      const fresh = connectionError.peek()
-        ? undefined
-        : await request("/session?wait=1", options)
-            .then(answer<Session>)
-            .catch(() => undefined);
-      if (fresh && !fresh.signedIn) await loadSession();
-      pauseMs = fresh || !document.hidden ? 1000 : Math.min(2 * pauseMs, loginPatienceMs);
-      await pause;
-    }
-  };
-  void watch();
-  return () => abort.abort();
 }
 
 export async function loadHomes(): Promise<void> {
