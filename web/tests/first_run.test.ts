@@ -115,6 +115,10 @@ test("links and app passwords of the phone say where they work, and can be copie
   await find(own, "First Light");
   await button(own, "More for First Light").click();
   await button(own, "Share a link").click();
+  await says(own, "A link that you create here will work only in the home's network.");
+  const elsewhere = own.getByRole("link", { name: "Open at the public address" });
+  assert.match(`${await elsewhere.getAttribute("href")}`, /^https:..media.hearth.test.#.item.\w+$/);
+  await inspect(own, "link-dialog-lan");
   await button(own, "Create link").click();
   await says(own, "It works only in the home's network.");
   const link = await valueOf(own, "Link");

@@ -4,6 +4,11 @@ import { button, closes, heading, inspect, open, says, site } from "./browser";
 
 test("a first run from another computer that turns nothing on ends on a last page", async () => {
   const page = await open(site.login);
+  await button(page, "I have a backup").click();
+  await says(page, /^hearth backup restore FILE --data '\/.+'$/);
+  assert.equal(await page.getByRole("textbox").count(), 0);
+  await inspect(page, "remote-restore");
+  await button(page, "Back").click();
   await page.getByLabel("type a folder's path").fill("~/Records");
   await button(page, "Continue").click();
   await button(page, "Skip for now").click();

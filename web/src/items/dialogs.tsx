@@ -12,7 +12,7 @@ import {
   fetchPhotoAlbums,
   homePath,
 } from "../requests/library";
-import type { Item, Link, PlaylistExport } from "../api/types";
+import type { Item, Link, Links, PlaylistExport } from "../api/types";
 import { bytes, dayOf, facts, length, listed, takenAt, when } from "../text/format";
 import { creditsOf } from "../text/music";
 import { reachOf } from "../text/reach";
@@ -20,7 +20,7 @@ import { tagLabel } from "../text/tags";
 import { saveText, saveUrl } from "../browser/save";
 import { useLoad } from "../ui/use_load";
 import { offerUndo, tell } from "../state/notices";
-import { can, hrefOf, revision } from "../state/session";
+import { can, hrefOf, isAtLanAddress, revision } from "../state/session";
 import { Button, Field, Form, Icon, Select } from "../ui/controls";
 import { Dialog, openDialog, openTask } from "../ui/dialog";
 import { Entry } from "../ui/entry";
@@ -30,7 +30,7 @@ import { Loaded } from "../ui/states";
 import { byTime } from "../library/album_order";
 import { changePlaylist } from "../library/changes";
 import { mayAskHome } from "../library/contents";
-import { fetchLinked, warningFor } from "../library/links";
+import { fetchLinked, fetchLinks } from "../library/links";
 import { postOnce, randomChangeId } from "../library/outbox";
 import { ownPlaylist } from "../library/playlist_edits";
 import { addEntries, addPhotos } from "./playlist_actions";
@@ -167,15 +167,55 @@ function growthOf({ kind, collection, rules }: Item): string | undefined {
 const mayHoldPhotos = (item: Item) =>
   isPhoto(item) || (item.kind === "container" && /^(playlist.*)?$/.test(item.collection ?? ""));
 
+/** Says so if a new link will not work for a friend elsewhere, and leads to where that is mended. */
+function ReachWarning({ reach: { publicUrl, lanUrl }, item }: { reach: Links; item: Item }) {
+  if (!publicUrl)
+    return (
+      <p>
+        <strong>
+          {lanUrl
+            ? t(
+                "This link will work only in the home's network, because the home has no public address.",
+              )
+            : t(
+                "This link will work only on the home's computer, because the home has no public address.",
+              )}
+        </strong>{" "}
+        {can("logins") && <a href="#/settings/phone">{t("Set up remote access")}</a>}
+      </p>
+    );
+  if (!isAtLanAddress()) return null;
+  // Whoever listens on the wifi can copy this login, so it must give nothing to the internet.
+  return (
+    <>
+      <p>
+        <strong>{t("A link that you create here will work only in the home's network.")}</strong>{" "}
+        {t(
+          "For a friend elsewhere, create it at the home's public address, or on the home's computer. The public address has its own sign-in.",
+        )}
+      </p>
+      <a
+        class="button primary"
+        href={`${publicUrl}/${hrefOf(item)}`}
+        target="_blank"
+        rel="noreferrer"
+      >
+        {t("Open at the public address")}
+      </a>
+    </>
+  );
+}
+
 interface NewLinkProps {
   item: Item;
-  warning?: string;
+  /** The addresses of the home, if it has answered. */
+  reach?: Links;
   photos?: Item[];
   onCreated?: () => void;
 }
 
 /** Photos become an album when their link is created. */
-function NewLink({ item, warning, photos, onCreated }: NewLinkProps) {
+function NewLink({ item, reach, photos, onCreated }: NewLinkProps) {
   const [changeId] = useState(randomChangeId);
   const [link, setLink] = useState<Link>();
   const [hides, setHides] = useState<boolean | undefined>(mayHoldPhotos(item) || undefined);
@@ -195,12 +235,7 @@ function NewLink({ item, warning, photos, onCreated }: NewLinkProps) {
   };
   return (
     <Dialog title={t("Share a link")}>
-      {warning && !link && (
-        <p>
-          <strong>{warning}</strong>{" "}
-          {can("logins") && <a href="#/settings/phone">{t("Set up remote access")}</a>}
-        </p>
-      )}
+      {reach && !link && <ReachWarning reach={reach} item={item} />}
       <p>
         {t("Anybody who has the link can play and download “{title}”, without an account.", {
           title: item.title,
@@ -228,8 +263,8 @@ function NewLink({ item, warning, photos, onCreated }: NewLinkProps) {
 }
 
 export async function shareLink(item: Item): Promise<void> {
-  const warning = await warningFor(item.home);
-  void openDialog(() => <NewLink item={item} warning={warning} />);
+  const reach = await fetchLinks(item.home).catch(() => undefined);
+  void openDialog(() => <NewLink item={item} reach={reach} />);
 }
 
 /** Names photos by their first and last day. */
@@ -243,9 +278,9 @@ export async function sharePhotos(chosen: Item[]): Promise<boolean> {
   const [first, second] = photos;
   if (!first) return false;
   const item = second ? { ...first, title: nameOfPhotos(photos) } : first;
-  const warning = await warningFor(item.home);
+  const reach = await fetchLinks(item.home).catch(() => undefined);
   return openTask((done) => (
-    <NewLink item={item} warning={warning} photos={second && photos} onCreated={done} />
+    <NewLink item={item} reach={reach} photos={second && photos} onCreated={done} />
   ));
 }
 

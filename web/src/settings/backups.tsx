@@ -2,7 +2,7 @@
 
 import { mdiContentSaveOutline, mdiDownload, mdiFolderOutline } from "@mdi/js";
 import { useEffect, useState } from "preact/hooks";
-import { get, request, send, sentence, withQuery } from "../requests/client";
+import { answer, get, request, send, sentence, withQuery } from "../requests/client";
 import type { Backups, Restore } from "../api/types";
 import { bytes, facts, when } from "../text/format";
 import { saveText } from "../browser/save";
@@ -21,6 +21,11 @@ import { t } from "../words/words";
 const isAtComputer = () => signedIn()?.kind === "local";
 
 const verifyPatienceMs = 300_000;
+
+export async function startRestore(path: string): Promise<Restore> {
+  const options = { method: "POST", body: { path }, patienceMs: verifyPatienceMs };
+  return answer<Restore>(await request("/manage/restore", options));
+}
 
 async function download(path: string): Promise<void> {
   const warning = t("The file holds the home's keys, unencrypted. Keep it private.");
@@ -121,7 +126,7 @@ function Folder({ shown, reload }: { shown: Backups; reload: () => void }) {
 const withLocalTimes = (line: string) =>
   line.replace(/\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ/g, (time) => when(time));
 
-function Outcome({ state, report = [] }: Restore) {
+export function Outcome({ state, report = [] }: Restore) {
   if (state === "working")
     return <Loading text={t("Restoring. The home starts again by itself …")} />;
   if (state === "failed")
@@ -189,9 +194,7 @@ export function BackupsPage() {
           { path },
         );
     if (!(await confirm(t("Restore this backup?"), effect, t("Restore")))) return;
-    const options = { method: "POST", body: { path }, patienceMs: verifyPatienceMs };
-    await request("/manage/restore", options);
-    outcome.set({ state: "working" });
+    outcome.set(await startRestore(path));
     scrollTo(0, 0);
   };
   const list = ({ backups: all }: Backups) =>

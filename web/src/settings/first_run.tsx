@@ -12,6 +12,7 @@ import { LanguageChoice } from "../ui/language_choice";
 import { Failure, Loading, Solo } from "../ui/states";
 import { Autostart } from "./autostart";
 import { finishRemotely } from "./first_run_end";
+import { RestoreStep } from "./first_run_restore";
 import { Folders } from "./folders";
 import { isJoining, Join, NeedsServer, RecoveryKey, useSetup } from "./join";
 import { LanSwitch, useLan } from "./lan";
@@ -145,13 +146,15 @@ function firstPlace(setup: Setup): Place {
 function Steps({ setup, load, onDone }: { setup: Setup; load: Load<Setup>; onDone: () => void }) {
   const { error, reload, set } = load;
   const [place, setPlace] = useState(firstPlace(setup));
+  const [isRestoring, setRestoring] = useState(false);
   const { title, Step } = steps[place];
   const shown =
     Step === AnywhereStep && setup.join.recoveryKey ? t("Save your recovery key") : title;
   useLayoutEffect(() => {
     document.querySelector("main")?.focus();
     scrollTo(0, 0);
-  }, [shown]);
+  }, [shown, isRestoring]);
+  if (isRestoring) return <RestoreStep setup={setup} onBack={() => setRestoring(false)} />;
   const finish = () =>
     setup.remote ? finishRemotely() : send("POST", "/setup/finish").then(onDone);
   const move = (by: number) => () => setPlace((place + by) as Place);
@@ -171,6 +174,7 @@ function Steps({ setup, load, onDone }: { setup: Setup; load: Load<Setup>; onDon
         onBack={move(-1)}
         onNext={place === 3 ? finish : move(1)}
       />
+      {place === 0 && <Button onClick={() => setRestoring(true)}>{t("I have a backup")}</Button>}
       {place === 0 && <LanguageChoice isCompact />}
     </Solo>
   );

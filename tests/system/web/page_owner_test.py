@@ -1,0 +1,29 @@
+"""A restore in the first run, and the end of a link or a folder while it plays, in Chromium."""
+
+import unittest
+
+from ffmpeg_tools import make
+from home.first_run_restore_test import LostHomeTest
+from home.setup_test import LINK
+from web.page_test import run_steps
+
+
+class OwnerPageTest(LostHomeTest):
+    def start(self, *flags):
+        self.pc.stop()
+        return self.pc.start("home", "--standalone", "--admin", "127.0.0.1:0", *flags, until=LINK)[1]
+
+    def test_a_restore_in_the_first_run(self):
+        self.lose()
+        run_steps("first_run_restore", login=self.start())
+
+    def test_ended_access(self):
+        media = self.work / "Media"
+        for name in ("Songs/Drone", "Others/Other"):
+            make(media / f"{name}.mp3", ["sine=d=200"], "-b:a 8k -ar 8000")
+        make(media / "Films/Reel.webm", ["color=s=64x48:r=1:d=200"], "-c:v libvpx")
+        run_steps("ended_access", login=self.start("--media", media, "--lan", "lo"))
+
+
+if __name__ == "__main__":
+    unittest.main(verbosity=2)
