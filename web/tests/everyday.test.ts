@@ -429,8 +429,7 @@ test("an album with a deleted photo stays a grid", async () => {
 test("the button of an artist who is playing pauses", async () => {
   const [ann] = await view("artists?music=true");
   await tour.follow({ hash: `#/item/${ann?.id}`, labels: ["Play"] });
-  await plays(page);
-  await button(main, "Pause: Ann").click();
+  await plays(page).then(() => button(main, "Pause: Ann").click());
   await button(main, "Continue").waitFor();
 });
 

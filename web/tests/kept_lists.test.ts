@@ -77,7 +77,13 @@ test("a sound track that was not kept cannot be chosen offline", async () => {
   await button(page, "Sound and subtitles").dispatchEvent("click");
   await page.getByRole("radio", { name: /^English/, checked: true, disabled: false }).waitFor();
   await page.getByRole("radio", { name: /^French.*Not on this device/, disabled: true }).waitFor();
-  await button(page, "Close").click();
+});
+
+test("the subtitles that were chosen offline outlast a reload", async () => {
+  await page.getByRole("radio", { name: /^German/ }).check();
+  await page.locator("video track").waitFor({ state: "attached" });
+  await page.reload();
+  await page.locator("video track").waitFor({ state: "attached" });
   await go(page, "#/kept");
   await switchLine(phone, "open");
 });

@@ -87,8 +87,11 @@ test("an album whose queue reaches the home only after a reload is recent music"
   await button(main, "Play").click();
   await button(main, "Pause: Meadow").waitFor();
   await Promise.all([page.waitForEvent("requestfailed"), pause()]);
+  // A request of a page that is being left passes by the route.
+  await page.context().setOffline(true);
   await page.goto("about:blank");
   await page.unrouteAll();
+  await page.context().setOffline(false);
   await page.goto(new URL("/", site.login).href);
   await isSaved("Daisy Elder");
   assert.match(await titlesIn("continue?music=1"), /Meadow/);

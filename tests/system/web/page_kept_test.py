@@ -128,6 +128,8 @@ class KeptPageTest(unittest.TestCase):
                  [f"color=red:s=64x36:r=2:d=3{number}", f"anullsrc=r=32000:cl=mono:d=3{number}"],
                  "-map 0 -map 1 -map 1 -c:v libx264 -g 4 -c:a ac3 -b:a 32k "
                  "-metadata:s:a:0 language=eng -metadata:s:a:1 language=fra")
+        (self.media / "Series/Shore/Shore S01E02.de.srt").write_text(
+            "1\n00:00:00,000 --> 00:00:29,000\nUfer\n")
         self.run_in_browser("kept_lists")
 
     def test_two_phones_follow_the_model(self):

@@ -1,11 +1,14 @@
 // Plays a film that is kept on this device, in place of asking the home for a plan.
 
 import type { Item, PlaybackPlan, PlaybackRequest } from "../api/types";
+import { stored } from "../browser/storage";
 import { isOffline, subtitlesUrl } from "../requests/client";
 import { copyOf, openCopy, wholeCopy } from "../store/copies";
 import { withIndex } from "./film_index";
 import { asVersion } from "./film_versions";
 import { t } from "../words/words";
+
+const chosenKey = "kept-subtitles";
 
 /** A name for each of a film's text subtitles. Unlike its number, it stays when others are added. */
 export function subtitleNames(item: Item, version: string | undefined): string[] {
@@ -34,7 +37,12 @@ export async function keptPlan(
     ? plannedThen + names.length - namesThen.length
     : names.indexOf(namesThen[plannedThen] ?? "");
   const forced = texts[planned]?.forced ? planned : texts.findIndex((one) => one.forced);
-  const track = choices.subtitle ?? (choices.forcedOnly ? forced : planned);
+  // The home is not asked for a copy's plan, so this device remembers which subtitles were chosen.
+  const chosen = choices.subtitle ?? (choices.forcedOnly ? forced : undefined);
+  if (chosen !== undefined && chosen < names.length && !isBurnt)
+    stored.setEntry(chosenKey, item.id, names[chosen] ?? "");
+  const last = stored.table<string>(chosenKey)[item.id];
+  const track = chosen ?? (last === undefined || isBurnt ? planned : names.indexOf(last));
   const { sound = plan.sound?.track, version = plan.version } = choices;
   const isOther =
     choices.quality !== "auto" ||
@@ -45,11 +53,11 @@ export async function keptPlan(
   const url = !(isOther && mayAskHome) && (await openCopy(await withIndex(copy)));
   if (!url) return undefined;
   // Release 0.5 stored subtitles under their numbers.
-  const stored =
+  const textCopy =
     wholeCopy(`${item.id} subtitles ${names[track]}`) ??
     wholeCopy(`${item.id} subtitles ${namesThen.indexOf(names[track] ?? "")}`);
-  const textUrl = stored?.size
-    ? await openCopy(stored)
+  const textUrl = textCopy?.size
+    ? await openCopy(textCopy)
     : mayAskHome
       ? texts[track]?.url
       : undefined;

@@ -18,7 +18,7 @@ import { markQueueSaved, readQueue, storeQueue } from "../store/queue";
 import { isRemote } from "./output";
 import * as player from "./player";
 import type { Playing } from "../play_rules/playing";
-import { queueOf, type Queue } from "../play_rules/queue";
+import { queueOf, removeAll, type Queue } from "../play_rules/queue";
 import { adoptUndoably } from "./undo";
 import { t } from "../words/words";
 
@@ -163,14 +163,18 @@ async function entriesOf({ home, childCount, durationMs, index = 0 }: Item): Pro
 
 /** The home keeps only the order that plays. If that is the order of `own`, the rest stays too. */
 function renewed(own: Queue<Item>, tracks: Item[], index: number): Queue<Item> {
-  const { entries } = own;
+  // The home leaves out a deleted song, and another device may have removed one.
+  const ids = new Set(tracks.map(({ id }) => id));
+  const gone = own.entries.filter(({ item }) => !ids.has(item.id));
+  const kept = own.unshuffled && gone.length < tracks.length ? removeAll(own, gone) : own;
+  const { entries } = kept;
   if (
     tracks.length !== entries.length ||
     entries.some(({ item }, at) => item.id !== tracks[at]?.id)
   )
     return queueOf(tracks, index);
   entries.forEach((entry, at) => (entry.item = tracks[at] ?? entry.item));
-  return { ...own, entries: [...entries], index };
+  return { ...kept, entries: [...entries], index };
 }
 
 async function adopt(): Promise<void> {

@@ -43,7 +43,7 @@ export function placesOf(actions: Actions): Place[] {
     [t("Films"), () => filteredPage(pages, actions, "films", t("Films"))],
     [t("Series"), () => filteredPage(pages, actions, ...series)],
     [t("Music"), () => musicPage(pages, actions)],
-    [t("Photos"), () => photosPage(pages, actions)],
+    [t("Photos"), () => photosPage(pages)],
     [t("Folders"), () => pages.list("")],
     [t("History"), () => historyPage(actions)],
   ];
@@ -122,7 +122,7 @@ function startPage(pages: Pages, actions: Actions): Page {
   };
 }
 
-function photosPage(pages: Pages, actions: Actions): Page {
+function photosPage(pages: Pages): Page {
   return async (rows) => {
     const items = await pages.whole("view=playlists");
     const albums = items.filter(({ photoAlbum, childCount }) => photoAlbum && childCount);
