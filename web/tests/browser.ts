@@ -35,6 +35,7 @@ type SiteKey =
   | "release"
   | "word"
   | "background"
+  | "tv"
   | "data";
 export const site = JSON.parse(process.env.HEARTH_SITE ?? "{}") as Record<SiteKey, string>;
 

@@ -24,7 +24,7 @@ import {
   type Line,
   type Phone,
 } from "./kept_site";
-import { sweep } from "./suite";
+import { seeds } from "./seeds";
 
 interface Marks {
   isFavourite: boolean;
@@ -266,12 +266,7 @@ test("no unsent change and no kept item is lost, unless the login is revoked", a
   for (const clockErrorMs of [0, -86_400_000])
     devices.push(Object.assign(await signedInPhone(), { clockErrorMs, waiting: [], keptCount: 0 }));
   for (const device of devices) await equip(device);
-  const first = Number(process.env.HEARTH_SEED ?? 1);
-  for (
-    let seed = first;
-    seed < first + Number(process.env.HEARTH_ROUNDS ?? sweep(1, 10));
-    seed += 1
-  ) {
+  for (const seed of seeds(1, 1, 10)) {
     const story: string[] = [];
     state = seed * 7919;
     await runModel(12, story).finally(() => console.log(`seed ${seed}: ${story.join(", ")}`));

@@ -3,14 +3,14 @@
 import assert from "node:assert/strict";
 import { readFileSync, writeFileSync } from "node:fs";
 import { request } from "node:http";
-import { createSecureServer, type Http2ServerResponse } from "node:http2";
+import { constants, createSecureServer, type Http2ServerResponse } from "node:http2";
 import type { Socket } from "node:net";
 import type { Page } from "playwright-core";
 import type { Homes, Item, LoginInvitation, Page as Items } from "../src/api/types";
 import { hasAppCopy, keep, lists, newPhone, set, signIn, stored } from "./away_phone";
 import { button, go, heading, plays, site, until } from "./browser";
 
-const [proxyPort, homePort, ordersPort] = site.ports.split(" ").map(Number);
+export const [proxyPort, homePort, ordersPort] = site.ports.split(" ").map(Number);
 
 /** A number is the status with which the proxy itself answers. A dead line answers nothing. */
 export type Line = "open" | "dead" | "flight" | number;
@@ -22,6 +22,8 @@ export interface Phone {
   /** The requests that have reached the proxy, with the sizes of the answers' bodies. */
   requests: { method: string; url: string; bytes: number }[];
   unanswered: Set<Http2ServerResponse>;
+  /** Whether the answer that the home has given is lost. The browser then repeats the request. */
+  loses?: (method: string, url: string) => boolean;
 }
 
 /** By their languages, which even a service worker's requests name. */
@@ -58,6 +60,8 @@ const proxy = createSecureServer({ key: pem, cert: pem }, (asked, response) => {
     (answer) => {
       for (const name of ["connection", "keep-alive", "transfer-encoding"])
         delete answer.headers[name];
+      if (phone?.loses?.(method, url))
+        return response.stream.close(constants.NGHTTP2_REFUSED_STREAM);
       if (response.stream.destroyed || (phone && phone.line !== "open")) return;
       response.writeHead(answer.statusCode ?? 502, answer.headers);
       answer.on("data", ({ length }: Buffer) => (noted.bytes += length)).pipe(response);
@@ -99,7 +103,7 @@ export async function passTenMinutes(all: Phone[]): Promise<void> {
 export const order = async (what: "change" | "restore" | "rescan" | "stock", argument = 0) =>
   (await fetch(`http://127.0.0.1:${ordersPort}/${what}/${argument}`, { method: "POST" })).text();
 
-async function call<T>(path: string, method = "GET", body?: object): Promise<T> {
+export async function call<T>(path: string, method = "GET", body?: object): Promise<T> {
   const token = readFileSync(`${site.data}/token`, "utf8").trim();
   const headers = { Authorization: `Bearer ${token}`, "Content-Type": "application/json" };
   const answer = await fetch(`${site.login}/api/v1/${path}`, {

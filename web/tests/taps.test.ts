@@ -6,7 +6,7 @@ import { test } from "node:test";
 import type { Page } from "playwright-core";
 import { sittingsOf, waysBack } from "../src/text/history";
 import { site } from "./browser";
-import { sweep } from "./suite";
+import { draw, seeds, sow } from "./seeds";
 import { calm, calmTv, onPhone, onTv, pressOnTv, stopTv, type Device } from "./taps_devices";
 import { furnish, holdings, lossesSince, phone, tv } from "./taps_site";
 
@@ -15,16 +15,6 @@ const titles = ["Saga", "Tides", "Salt", "Voyage", "Episode 2", "Meadow", "Morni
 /** Most controls only lead to others. A pair that is not complete after so many stays as it is. */
 const pressesMax = 16;
 const pauseKey = 19;
-
-let state = 0;
-
-/** Mulberry32, whose neighbouring seeds give unrelated numbers. */
-function draw(): number {
-  state = (state + 0x6d2b79f5) | 0;
-  let mixed = Math.imul(state ^ (state >>> 15), 1 | state);
-  mixed = (mixed + Math.imul(mixed ^ (mixed >>> 7), 61 | mixed)) ^ mixed;
-  return ((mixed ^ (mixed >>> 14)) >>> 0) / 2 ** 32;
-}
 
 /** How often a page has changed something at the home, or has started or moved its player. */
 let effects = 0;
@@ -133,14 +123,13 @@ async function tryPair(device: Device, title: string, story: string[]): Promise<
   assert.deepEqual(await losses(), [], story.join(" "));
 }
 
-const first = Number(process.env.HEARTH_SEED ?? 0);
-const rounds = Number(process.env.HEARTH_ROUNDS ?? sweep(3, 50));
-for (let seed = first; seed < first + rounds; seed += 1) {
+const tried = seeds(0, 3, 50);
+for (const seed of tried) {
   const title = titles[seed % titles.length] ?? "";
   test(`seed ${seed}: no two taps on ${title} lose anything for good`, async (context) => {
     const story: string[] = [];
     for (const [at, device] of [onPhone, onTv].entries()) {
-      state = 2 * seed + at;
+      sow(2 * seed + at);
       await tryPair(device, title, story);
     }
     context.diagnostic(story.join(" "));
@@ -149,5 +138,5 @@ for (let seed = first; seed < first + rounds; seed += 1) {
 
 test("some of the taps have lost something, so the way back was tried", (context) => {
   context.diagnostic(JSON.stringify(tally));
-  assert.ok(tally.withLoss > 0 || rounds < 3);
+  assert.ok(tally.withLoss > 0 || tried.length < 3);
 });

@@ -1,9 +1,9 @@
 // Walks through the app. It follows one link of each kind, and presses one button of each kind on
 // the screens and in the dialogs that they open. A kind is a label with its item's kind for a title.
 
-import { buildSync } from "esbuild";
 import type { Page, Request } from "playwright-core";
 import { findings, makeTransparent, screenshot, until } from "./browser";
+import { pageScript } from "./page_script";
 import type * as inPage from "./tour_page";
 
 type InPage = typeof inPage;
@@ -36,13 +36,7 @@ export interface Plan {
   onEntry?: (path: Path, view: View) => Promise<void>;
 }
 
-const script = buildSync({
-  entryPoints: ["tests/tour_page.ts"],
-  bundle: true,
-  write: false,
-  globalName: "tour",
-  footer: { js: "window.tour = tour;" },
-}).outputFiles[0]?.text;
+const script = pageScript("tour");
 
 /** These need a real display or receiver, or only leave. */
 const neverPressed =

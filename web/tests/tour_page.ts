@@ -7,13 +7,13 @@ import { languages } from "../src/words/languages";
 const seen = { effects: 0, notices: [] as string[], failures: [] as string[], shown: "" };
 let requests = 0;
 
-const all = <T extends HTMLElement>(selector: string, root: ParentNode = document): T[] => [
+export const all = <T extends HTMLElement>(selector: string, root: ParentNode = document): T[] => [
   ...root.querySelectorAll<T>(selector),
 ];
 const topDialog = (): HTMLElement | undefined => all("dialog[open]").pop();
-const scope = (): HTMLElement => topDialog() ?? document.body;
+export const scope = (): HTMLElement => topDialog() ?? document.body;
 const isShown = (element: HTMLElement) => element.checkVisibility() && !element.closest("[inert]");
-const labelOf = (element: HTMLElement) => (element.ariaLabel ?? element.textContent).trim();
+export const labelOf = (element: HTMLElement) => (element.ariaLabel ?? element.textContent).trim();
 const describe = (element: HTMLElement) =>
   `<${element.localName} class="${element.className}"> ${labelOf(element).slice(0, 50)}`;
 
@@ -61,7 +61,7 @@ const frame = () => new Promise((settle) => requestAnimationFrame(() => setTimeo
 const isLoading = () => requests > 0 || !!scope().querySelector(".loading, .placeholder");
 
 /** Waits until nothing has been loading for two frames, after each of which Preact runs effects. */
-async function rest(): Promise<void> {
+export async function rest(): Promise<void> {
   for (let calm = 0; calm < 2; calm = isLoading() ? 0 : calm + 1) {
     while (isLoading()) await new Promise((settle) => setTimeout(settle, 40));
     await frame();

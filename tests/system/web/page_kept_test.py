@@ -38,17 +38,20 @@ def make_books(media):
              f"-metadata genre=Audiobook -metadata track={number}")
 
 
-class KeptPageTest(unittest.TestCase):
+class ProxiedHomeTest(unittest.TestCase):
+    """A home with the folder `media`, behind the proxy."""
+
+    flags = ()
+
     def setUp(self):
         self.work = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
         self.household = ManagedHousehold(self.work, 1)
         self.media = self.work / "Kept"
-        make_library(self.media)
 
     def start(self):
         models = self.household.media
         self.household.start("--standalone", "--media", self.media, "--media",
-                             models.path(models.root))
+                             models.path(models.root), *self.flags)
 
     def change(self, seed):
         """One step of the model of the library."""
@@ -91,6 +94,12 @@ class KeptPageTest(unittest.TestCase):
                   chromiumFlag=["--ignore-certificate-errors", "--no-proxy-server",
                                 f"--host-resolver-rules=MAP music.example 127.0.0.1:{port}"],
                   **site)
+
+
+class KeptPageTest(ProxiedHomeTest):
+    def setUp(self):
+        super().setUp()
+        make_library(self.media)
 
     def test_the_store_of_221f6e1e_opens_whole(self):
         self.run_in_browser("kept_golden", release="221f6e1e")
