@@ -72,7 +72,7 @@ async function start(page, screen, isOffline) {
 /** A headless page is never hidden, so it is only told that it is. */
 async function playHidden(page, album) {
   await page.goto(`${url}/#/item/${album}`);
-  await button(page.getByRole("main"), "Play").tap();
+  await button(page.getByRole("main"), /^(Play|Continue)$/).tap();
   await page.evaluate(() => {
     Object.defineProperty(document, "hidden", { value: true });
     document.dispatchEvent(new Event("visibilitychange"));
@@ -95,7 +95,7 @@ async function playAhead(page, album) {
   const isAhead = page.waitForRequest(
     (asked) => asked.url().includes("/media/") && songs.add(asked.url()).size > 2,
   );
-  const ms = await button(page.getByRole("main"), "Play").evaluate(async (play) => {
+  const ms = await button(page.getByRole("main"), /^(Play|Continue)$/).evaluate(async (play) => {
     const began = performance.now();
     play.click();
     await new Promise((go) => addEventListener("playing", go, true));

@@ -42,7 +42,7 @@ async function tapToSound(page, url, isCold) {
       new Promise((resolve) => addEventListener(type, () => resolve(performance.now()), true));
     window.times = Promise.all([next("click"), next("playing")]);
   });
-  await button(page.getByRole("main"), "Play").tap();
+  await button(page.getByRole("main"), /^(Play|Continue)$/).tap();
   const [tapped, sounded] = await page.evaluate(() => window.times);
   await page.evaluate(() => document.querySelectorAll("audio").forEach((each) => each.pause()));
   return sounded - tapped;
@@ -82,7 +82,7 @@ const activeAudio = "audio[data-active], main audio";
 
 async function playUntil(page, url, seconds) {
   await prepare(page, url, false);
-  await button(page.getByRole("main"), "Play").tap();
+  await button(page.getByRole("main"), /^(Play|Continue)$/).tap();
   await page.waitForFunction(
     ([which, least]) => document.querySelector(which).currentTime > least,
     [activeAudio, seconds],
@@ -188,7 +188,7 @@ async function chooseOutput(page, name) {
 async function moveAndPause(page, album) {
   await chooseOutput(page, "This device");
   await page.goto(new URL(`/#/item/${album}`, page.url()).href);
-  await button(page.getByRole("main"), "Play").tap();
+  await button(page.getByRole("main"), /^(Play|Continue)$/).tap();
   await page.waitForTimeout(2000);
   await button(page, /^Open the player/).tap();
   // The middle of a song needs more of the file than its start.

@@ -63,7 +63,7 @@ async function playsBeyond(page, selector, seconds) {
   return page.locator(selector).evaluate((media) => media.currentTime);
 }
 
-async function play(page, title, name = "Play") {
+async function play(page, title, name = /^(Play|Continue)$/) {
   await open(page, title);
   await button(main(page), name).tap();
   return playsBeyond(page, "audio[data-active]", 0.3);

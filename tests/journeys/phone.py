@@ -163,7 +163,9 @@ class Journey:
             browser.open(f"{self.url}/#/albums")
             browser.click("a", LONG_ALBUM)
             browser.find(f"//h1[.='{LONG_ALBUM}']")
-            browser.click("button", "Play")
+            # It says "Continue" once this browser has the queue that the phone has left.
+            play = browser.find("//main//button[contains(@class, 'primary')]")
+            browser.call("ElementClick", id=play)
             seek("audio[data-active]", LONG_S - 8)
             browser.open(f"{self.url}/#/films")
             browser.click("a", FILM)

@@ -427,8 +427,7 @@ test("an album with a deleted photo stays a grid", async () => {
 });
 
 test("the button of an artist who is playing pauses", async () => {
-  const [ann] = await view("artists?music=true");
-  await tour.follow({ hash: `#/item/${ann?.id}`, labels: ["Play"] });
+  await tour.follow({ hash: `#/item/${(await view("artists?music=1"))[0]?.id}`, labels: ["Play"] });
   await plays(page).then(() => button(main, "Pause: Ann").click());
   await button(main, "Continue").waitFor();
 });

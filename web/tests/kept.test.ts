@@ -128,7 +128,7 @@ test("on a dead line, kept albums and their artists show before the line is give
   await page.getByRole("link", { name: "CleoTides" }).click();
   await heading(page, "CleoTides");
   // The queue is this artist's, so their button goes on with it.
-  await button(page.locator("main"), "Play").click();
+  await button(page.locator("main"), "Continue").click();
   await hears(page, "Flow");
   await tap(page, "Pause");
 });

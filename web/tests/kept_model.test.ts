@@ -81,7 +81,7 @@ async function edit(page: Page): Promise<Edit> {
   const dialog = page.getByRole("dialog");
   await show(page, file);
   if (what === 0 && kind === "audio") {
-    await button(page, "Play").click();
+    await button(page, /^(Play|Continue)$/).click();
     await plays(page);
     await button(page, /^Open the player/).click();
     await dialog.getByRole("slider", { name: "Position" }).fill("21");
@@ -178,7 +178,7 @@ const anywhere: Record<string, Step> = {
     await go(page, "#/kept");
     await page.locator(".kept").waitFor();
     await go(page, kind === "audio" ? `#/item/${id}` : `#/watch/${id}?from=0`);
-    if (kind === "audio") await button(page.locator("main"), "Play").click();
+    if (kind === "audio") await button(page.locator("main"), /^(Play|Continue)$/).click();
     await page.locator("[data-heard]").waitFor({ state: "attached" });
     await go(page, "#/kept");
     return title;
