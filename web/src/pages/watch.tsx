@@ -284,7 +284,7 @@ function useDoubleTap(film: Film) {
 
 /**
  * The query `from` names the second to start at. Beside it, a TV hands over its pause and tracks.
- * All are dropped, so that a reload continues.
+ * All are dropped, so that a reload finds the film paused at its place.
  */
 function useStart(item: Item) {
   const [{ from, paused, sound, subtitle, forcedOnly }] = useState(route.peek().query);

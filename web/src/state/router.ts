@@ -39,9 +39,9 @@ let level = entry()?.level ?? 0;
 let address = location.href;
 let isRevisit = performance
   .getEntriesByType("navigation")
-  .some((load) => (load as PerformanceNavigationTiming).type === "back_forward");
+  .some((load) => (load as PerformanceNavigationTiming).type !== "navigate");
 
-/** Whether Back or Forward has led to this screen. */
+/** Whether Back, Forward or a reload has led to this screen. */
 export const isRevisited = () => isRevisit;
 
 /** The page may still be growing, so this goes on until it fits or the person takes over. */
