@@ -3,9 +3,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Page } from "playwright-core";
-import type { Homes, Item, Link, LoginInvitation, Page as Items } from "../src/api/types";
+import type { Homes, Item, Link, LoginInvitation, Page as Items, Scan } from "../src/api/types";
 import { ask, button, go, heading, inspect, logIn, open, phone } from "./browser";
-import { playback, plays, says, until } from "./browser";
+import { playback, plays, says, site, until } from "./browser";
 
 const owner = await logIn();
 const home = `homes/${(await ask<Homes>(owner, "homes")).homes[0]?.id}`;
@@ -15,6 +15,9 @@ async function named(title: string): Promise<Item> {
   return items.find((one) => one.title === title) ?? assert.fail(title);
 }
 
+await until("the scan is over", async () => {
+  return (await ask<Scan>(owner, `${home}/scan`)).finished > 0;
+});
 const [song, film, other] = [await named("Drone"), await named("Reel"), await named("Other")];
 
 /** Both are long, and so small that they are loaded whole. */
@@ -84,6 +87,23 @@ for (const item of [song, film]) {
     await page.context().close();
   });
 }
+
+test("a friend's gateway stops a song when its share is revoked", async (t) => {
+  const account = (await ask<{ id: string }>(owner, "accounts/ben")).id;
+  const wish = { home: home.slice("homes/".length), account, everything: true };
+  const { event } = await ask<{ event: number }>(owner, "shares", "POST", wish);
+  const friend = await open(site.url);
+  await until("the share is there", async () => {
+    return !!(await ask<Partial<Item>>(friend, `${home}/items/${song.id}`)).id;
+  });
+  await friend.reload();
+  await start(friend, song);
+  const began = Date.now();
+  await ask(owner, `shares/${event}`, "DELETE");
+  await until("it is silent", () => isSilent(friend));
+  t.diagnostic(`it stopped after ${Date.now() - began} ms`);
+  await friend.context().close();
+});
 
 test("a proxy's 404 stops nothing", async () => {
   const link = await ask<Link>(owner, `${home}/links`, "POST", { item: song.id });

@@ -1,6 +1,7 @@
 """A home whose data folder is lost comes back in the first run, and where its backups may go."""
 
 import http.client
+import json
 import pathlib
 import re
 import shlex
@@ -35,7 +36,7 @@ class LostHomeTest(HomeTest):
                 answer, text = pc.page.send("GET", "/api/v1/manage/restore")
             except (OSError, http.client.HTTPException):  # The home restarts.
                 return None
-            return answer.status == 200 and '"working"' not in text and pc.page.get("manage/restore")
+            return answer.status == 200 and '"working"' not in text and json.loads(text)
         shown = wait_for("the restore", outcome)
         pc.base = "homes/" + pc.page.get("homes")["homes"][0]["id"]
         return shown

@@ -9,20 +9,19 @@ from web.page_test import run_steps
 
 
 class OwnerPageTest(LostHomeTest):
-    def start(self, *flags):
-        self.pc.stop()
-        return self.pc.start("home", "--standalone", "--admin", "127.0.0.1:0", *flags, until=LINK)[1]
-
     def test_a_restore_in_the_first_run(self):
-        self.lose()
-        run_steps("first_run_restore", login=self.start())
+        self.lose().stop()
+        run_steps("first_run_restore", login=self.pc.start("home", *self.pc.flags, until=LINK)[1])
 
     def test_ended_access(self):
         media = self.work / "Media"
         for name in ("Songs/Drone", "Others/Other"):
             make(media / f"{name}.mp3", ["sine=d=200"], "-b:a 8k -ar 8000")
         make(media / "Films/Reel.webm", ["color=s=64x48:r=1:d=200"], "-c:v libvpx")
-        run_steps("ended_access", login=self.start("--media", media, "--lan", "lo"))
+        flags = *self.joining(), "--admin", "127.0.0.1:0"
+        login = self.pc.start("home", *flags, "--media", media, "--lan", "lo", until=LINK)[1]
+        gateway = self.home("ben").start("gateway", *flags[:3], "ben", *flags[4:], until=LINK)[1]
+        run_steps("ended_access", login=login, url=gateway)
 
 
 if __name__ == "__main__":
