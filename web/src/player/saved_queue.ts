@@ -225,7 +225,11 @@ async function begin(): Promise<void> {
   const found = await readQueue().catch(() => undefined);
   if (!found?.isUnsaved) mayAdopt.value = true;
   if (found && mayAdopt.peek()) await unlessOffline(patience);
-  if (changed === before) await restore().catch(() => {});
+  if (changed === before) {
+    await restore().catch(() => {});
+    // An answer of the home that is still on its way is dropped now, because the queue has changed.
+    if (found && mayAdopt.peek()) adoptQuietly();
+  }
   mayAdopt.value = true;
 }
 
