@@ -127,9 +127,9 @@ test("on a dead line, kept albums and their artists show before the line is give
   await go(page, "#/artists");
   await page.getByRole("link", { name: "CleoTides" }).click();
   await heading(page, "CleoTides");
-  // The queue is this artist's, so their button goes on with it.
-  await button(page.locator("main"), "Continue").click();
-  await hears(page, "Flow");
+  // The queue was started from the album, so the artist's button begins anew.
+  await button(page.locator("main"), "Play").click();
+  await hears(page, "Ebb");
   await tap(page, "Pause");
 });
 
