@@ -13,9 +13,9 @@ hearth_unit(directory actors/directory/ actors/edge/ actors/events/ actors/fleet
 hearth_unit(link actors/link/ actors/raft/ actors/runtime/)
 hearth_unit(catalogue actors/library/catalogue/ actors/library/entries/ actors/library/names/)
 # Among the machines and the protocols, only these four units see the commands of personal data.
-hearth_unit(home actors/home/ actors/library/library_)
+hearth_unit(home actors/home/ actors/library/library_ actors/library/links/linked_item)
 hearth_unit(changes actors/library/changes/ "actors/library/marks/(personal|event)_"
-  "actors/library/(lists/film_marks|links/linked_item)")
+  actors/library/lists/film_marks)
 hearth_unit(jellyfin nodes/home/jellyfin/ nodes/home/api/personal_ nodes/home/api/transfer_)
 hearth_unit(subsonic nodes/home/subsonic/ "nodes/home/gateway/(session_source|stream_fetcher)"
   "nodes/home/dlna/(content_directory|page_cache|tag_update|timed_source)")

@@ -13,6 +13,7 @@
 #include "messages/base/result.hpp"
 #include "messages/envelope/codec.hpp"
 #include "messages/home/library_question.hpp"
+#include "messages/link/features.hpp"
 #include "messages/relay/relay_messages.hpp"
 #include "messages/seal/random.hpp"
 #include "messages/seal/ticket.hpp"
@@ -298,11 +299,7 @@ Result<ServeStream> HomeMachine::admit(const NodeId& client, BytesView sealed_re
   if (!may_come_in(client, now)) {
     return Error{ErrorCode::not_allowed, "device is not trusted by this home"};
   }
-  auto opened = sessions_.open(client, sealed_request);
-  if (!opened) {
-    return opened.error();
-  }
-  auto& stream = opened.value();
+  HEARTH_TRY_VALUE(stream, sessions_.open(client, sealed_request));
   auto found = locate(caller_of(client), stream.request, now);
   return ServeStream{{},
                      {},

@@ -24,8 +24,8 @@ set_source_files_properties(${units} PROPERTIES COMPILE_OPTIONS "-O1;-w")
 add_library(hearth_mutated OBJECT EXCLUDE_FROM_ALL ${units})
 add_dependencies(hearth_mutated hearth_mutated_copies)
 target_include_directories(hearth_mutated BEFORE PRIVATE "${copies}" "${CMAKE_SOURCE_DIR}")
-set(mutated_links hearth::sim_program hearth::sim_swarm hearth::actors hearth::storage_rocks hearth::input
-  hearth_raft_group hearth_warnings fmt::fmt)
+set(mutated_links hearth::sim_program hearth::sim_swarm hearth::actors hearth::storage_rocks
+  hearth::input hearth_raft_group hearth_warnings fmt::fmt)
 target_link_libraries(hearth_mutated PRIVATE ${mutated_links})
 
 add_executable(hearth-mutants EXCLUDE_FROM_ALL $<TARGET_OBJECTS:hearth_mutated>
