@@ -1,10 +1,13 @@
 #include "nodes/home/transcode/ffmpeg_messages.hpp"
 
+#include "nodes/common/sandbox/sandbox.hpp"
+
 #include <algorithm>
 #include <array>
 #include <cerrno>
 #include <cstddef>
 #include <cstring>
+#include <fmt/format.h>
 
 namespace hearth::transcode {
 
@@ -26,6 +29,31 @@ bool is_read_error(std::string_view line) {
 }
 
 }  // namespace
+
+Error error_of_exit(int status) {
+  if (status == exit_unreadable) {
+    return {ErrorCode::not_readable,
+            "FFmpeg could not read the file to its end: check the home's disk"};
+  }
+  if (status == exit_unfinished) {
+    return {ErrorCode::not_convertible, "FFmpeg did not finish the file: use the original"};
+  }
+  if (status == sandbox::exit_not_confined) {
+    return {ErrorCode::converter_missing,
+            "the home cannot set up FFmpeg's sandbox: allow it the seccomp and landlock calls"};
+  }
+  if (status == sandbox::exit_not_executed) {
+    return {ErrorCode::converter_missing,
+            "FFmpeg does not start in the home's sandbox: use a binary, not a script or a snap"};
+  }
+  if (status == 0) {
+    return {ErrorCode::not_convertible,
+            "the file has nothing to play at this time: it may be cut short, so copy it again"};
+  }
+  return {
+      ErrorCode::not_convertible,
+      fmt::format("FFmpeg could not convert the file (exit status {}): use the original", status)};
+}
 
 void FfmpegMessages::feed(std::string_view text) {
   for (const char c : text) {

@@ -1,9 +1,19 @@
 #pragma once
 
+#include "messages/base/error.hpp"
+
 #include <string>
 #include <string_view>
 
 namespace hearth::transcode {
+
+/// Stands for the exit status of an FFmpeg that did not finish, if that status is unknown.
+inline constexpr int exit_unfinished = -1;
+/// Stands for the exit status of an FFmpeg that could not read its input.
+inline constexpr int exit_unreadable = -2;
+
+/// Why a job has no more output, after its FFmpeg has ended with `status`.
+[[nodiscard]] Error error_of_exit(int status);
 
 /// FfmpegMessages finds in FFmpeg's standard error what its exit status does not tell.
 class FfmpegMessages {

@@ -2,7 +2,6 @@
 
 #include "actors/client/stream_receiver_machine.hpp"
 #include "nodes/common/sandbox/find_program.hpp"
-#include "nodes/common/sandbox/sandbox.hpp"
 #include "nodes/common/support/monitoring/logging.hpp"
 #include "nodes/common/support/program/companion_program.hpp"
 #include "nodes/common/support/text/time_text.hpp"
@@ -34,11 +33,10 @@ constexpr std::chrono::seconds stall_max{60};
 constexpr std::uint64_t speed_window_ms = 8000;
 /// FFmpeg works so far ahead of the segment that is being read.
 constexpr int segment_pipe_bytes = 1 << 20;
-
-/// Stands for the exit status of an FFmpeg that did not finish, if that status is unknown.
-constexpr int exit_unfinished = -1;
-/// Stands for the exit status of an FFmpeg that could not read its input.
-constexpr int exit_unreadable = -2;
+constexpr std::size_t segment_read_bytes = segment_pipe_bytes / 2;
+/// FFmpeg writes 32 KiB at a time, and waking for each write costs more than cutting it. So an
+/// emptied pipe gets this long to fill, in which the quickest copy does not fill it to the brim.
+constexpr Millis refill_time{4};
 
 /// Returns the end for writing, which is invalid after a failure.
 UniqueFd open_pipe(boost::asio::posix::stream_descriptor& read_end) {
@@ -56,35 +54,15 @@ UniqueFd open_pipe(boost::asio::posix::stream_descriptor& read_end) {
   return write_end;
 }
 
-Error error_of_exit(int status) {
-  if (status == exit_unreadable) {
-    return {ErrorCode::not_readable,
-            "FFmpeg could not read the file to its end: check the home's disk"};
-  }
-  if (status == exit_unfinished) {
-    return {ErrorCode::not_convertible, "FFmpeg did not finish the file: use the original"};
-  }
-  if (status == sandbox::exit_not_confined) {
-    return {ErrorCode::converter_missing,
-            "the home cannot set up FFmpeg's sandbox: allow it the seccomp and landlock calls"};
-  }
-  if (status == sandbox::exit_not_executed) {
-    return {ErrorCode::converter_missing,
-            "FFmpeg does not start in the home's sandbox: use a binary, not a script or a snap"};
-  }
-  if (status == 0) {
-    return {ErrorCode::not_convertible,
-            "the file has nothing to play at this time: it may be cut short, so copy it again"};
-  }
-  return {
-      ErrorCode::not_convertible,
-      fmt::format("FFmpeg could not convert the file (exit status {}): use the original", status)};
-}
-
 }  // namespace
 
 Job::Job(boost::asio::io_context& io, Request request)
-    : request_(std::move(request)), pipe_(io), exit_(io), stall_timer_(io), message_pipe_(io) {
+    : request_(std::move(request)),
+      pipe_(io),
+      exit_(io),
+      stall_timer_(io),
+      refilled_(io),
+      message_pipe_(io) {
   const auto encoding = media::encoding_of(request_.item, request_.rendition);
   claim_.is_film = !media::is_music(request_.rendition.format);
   claim_.kbps = request_.span.is_counted ? 0 : encoding.audio_kbps;
@@ -380,18 +358,21 @@ void Job::read_pipe() {
   }
   silence_ = sandbox::WorkTimer(child_->pid());
   watch_for_stall();
-  buffer_.resize(pipe_read_bytes);
+  buffer_.resize(cutter_ ? segment_read_bytes : pipe_read_bytes);
   const auto on_read = [this, self = shared_from_this(), since = steady_now()](const Failure& ended,
                                                                                std::size_t bytes) {
     is_reading_ = false;
     is_drained_ = ended.failed();
+    refilled_.expires_after(cutter_ && bytes < buffer_.size() ? refill_time : Millis{0});
     take_output({buffer_.data(), bytes});
     measure_speed(since);
     claim_.served(produced_ > furthest_position() ? bytes : 0, std::chrono::steady_clock::now());
     trim_tail();
     serve();
   };
-  pipe_.async_read_some(boost::asio::buffer(buffer_), on_read);
+  refilled_.async_wait([this, on_read](const Failure&) {
+    pipe_.async_read_some(boost::asio::buffer(buffer_), on_read);
+  });
 }
 
 void Job::take_output(BytesView output) {

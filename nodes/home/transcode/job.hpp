@@ -99,6 +99,7 @@ class Job : public std::enable_shared_from_this<Job> {
   boost::asio::posix::stream_descriptor pipe_;
   boost::asio::posix::stream_descriptor exit_;  ///< It borrows the child's descriptor.
   boost::asio::steady_timer stall_timer_;
+  boost::asio::steady_timer refilled_;  ///< When the pipe may be read again.
   sandbox::WorkTimer silence_;  ///< Since the pending read of the pipe began.
   Millis silent_work_max_{0};
   boost::asio::posix::stream_descriptor message_pipe_;

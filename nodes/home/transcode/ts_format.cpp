@@ -137,6 +137,14 @@ class TsFormat final : public SegmentFormat {
   [[nodiscard]] BytesView header() const override { return {}; }
 
   void write(const SampleBatch& batch, Bytes& to) override {
+    // A packet's header takes a 47th of it, and the last packet of each frame is padded.
+    std::size_t bytes = 4 * continuity_period * ts_packet_bytes;
+    for (const auto track : {batch.pictures, batch.sounds}) {
+      for (const auto& sample : track) {
+        bytes += sample.data.size() + sample.data.size() / 46 + 2 * ts_packet_bytes;
+      }
+    }
+    to.reserve(to.size() + bytes);
     if (batch.begins_segment) {
       write_tables(0, to);
     }
