@@ -118,7 +118,9 @@ function differences(playing: Playing, shown: Omit<Shown, "facts">): string[] {
   const expected = isOrder ? { ...playing, titles: parts.titles ?? [] } : playing;
   const found = Object.entries(parts).flatMap(([part, value]) => {
     const wanted = expected[part as keyof typeof parts] ?? value ?? "known";
-    return isDeepStrictEqual(value, wanted) ? [] : `${part} = ${value}, not ${String(wanted)}`;
+    return isDeepStrictEqual(value, wanted)
+      ? []
+      : `${part} = ${String(value)}, not ${String(wanted)}`;
   });
   const current = expected.titles[expected.index ?? parts.index ?? 0];
   if (isHeard !== undefined && title !== current) found.push(`${title}, not ${current}`);

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { button, closes, heading, inspect, open, says, site } from "./browser";
+import type { Problem } from "../src/api/types";
+import { ask, button, closes, heading, inspect, open, says, site } from "./browser";
 
 test("a first run from another computer that turns nothing on ends on a last page", async () => {
   const page = await open(site.login);
@@ -8,6 +9,7 @@ test("a first run from another computer that turns nothing on ends on a last pag
   await says(page, /^hearth backup restore FILE --data '\/.+'$/);
   assert.equal(await page.getByRole("textbox").count(), 0);
   await inspect(page, "remote-restore");
+  assert.equal((await ask<Problem>(page, "manage/restore", "POST", { path: "/" })).status, 403);
   await button(page, "Back").click();
   await page.getByLabel("type a folder's path").fill("~/Records");
   await button(page, "Continue").click();
