@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { HistoryEntry, Item } from "../src/api/types";
+import { changedSight, withTicks } from "../src/household/ticks";
 import { byTime, withCover, withMoved, withPhotos } from "../src/library/album_order";
 import { laterPartsMs } from "../src/play_rules/chapters";
 import { queueOf } from "../src/play_rules/queue";
@@ -130,4 +131,15 @@ test("a row of the history offers each place once, in a sentence", () => {
     "Undo “Watched” and go back to 1:40 in “S1 E2”",
   ]);
   assert.deepEqual(rowOf({ ...film, kind: "audio" }, ["queue"]), ["Music starting with “Salt”"]);
+});
+
+test("a form of folders applies only the person's ticks to what the home has now", () => {
+  assert.deepEqual(withTicks(["a", "b", "c"], ["a", "c", "d"], ["a", "b", "e"]), ["a", "e", "d"]);
+  const all = { everything: true, folders: [] };
+  const only = (...folders: string[]) => ({ everything: false, folders });
+  assert.deepEqual(changedSight(all, all, only("a")), only("a"));
+  assert.deepEqual(changedSight(only("a", "b"), only("a", "b", "c"), only("a")), only("a", "c"));
+  assert.deepEqual(changedSight(only("a"), only("a", "b"), all), only("a", "b"));
+  assert.deepEqual(changedSight(only("a"), all, only("b")), all);
+  assert.deepEqual(changedSight({}, only("a"), {}), only("a"));
 });

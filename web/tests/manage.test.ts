@@ -4,7 +4,8 @@ import assert from "node:assert/strict";
 import { readFileSync, renameSync } from "node:fs";
 import { test } from "node:test";
 import { addFolder, addPerson, backUp, checkHealth } from "../../tests/journeys/owner_steps.mjs";
-import { button, confirm, go, heading, inspect, open, phone, says, site } from "./browser";
+import type { DlnaStatus, Homes, Page, Setup } from "../src/api/types";
+import { ask, button, confirm, go, heading, inspect, open, phone, says, site } from "./browser";
 
 const pc = await open(site.login);
 const own = await open("about:blank", phone);
@@ -13,6 +14,12 @@ async function signIn(page: typeof pc, link: string): Promise<void> {
   await page.goto(link);
   await button(page, "Sign in").click();
   await page.getByRole("navigation", { name: "Main" }).waitFor();
+}
+
+async function save(page: typeof pc): Promise<void> {
+  const answered = page.waitForResponse((answer) => answer.request().method() === "PUT");
+  await button(page, "Save").click();
+  assert.equal((await answered).status(), 200);
 }
 
 test("the first run offers the usual roots, and the computer allows another", async () => {
@@ -44,6 +51,9 @@ test("the phone adds a person, a second folder and a backup", async () => {
   await inspect(own, "person-code");
   assert.match(await addFolder(own, site.media, "Films"), /you, Mia and/);
   await inspect(own, "folders-at-phone");
+  // The computer's page has been open since before that folder was added.
+  await save(pc);
+  assert.equal((await ask<Setup>(pc, "setup")).folders.length, 2);
   assert.equal(await backUp(own), 1);
   assert.equal(await button(own, /^(Restore|Download)/).count(), 0);
   assert.equal(await checkHealth(own), "All is well.");
@@ -63,6 +73,26 @@ test("the phone switches DLNA, and chooses what the family sees there", async ()
   const answered = own.waitForResponse((answer) => answer.request().method() === "PUT");
   await button(own, "Save").click();
   assert.deepEqual(await (await answered).json(), { enabled: true, everything: true, folders: [] });
+});
+
+test("saving DLNA's folders leaves another device's switch and folders alone", async () => {
+  const dlna = (body?: object) => ask<DlnaStatus>(pc, "manage/dlna", body && "PUT", body);
+  const [home] = (await ask<Homes>(pc, "homes")).homes;
+  const { items } = await ask<Page>(pc, `homes/${home?.id}/items`);
+  const [films, music] = ["Films", "Music"].map((name) => items.find((one) => one.title === name));
+  await own.getByLabel("They see everything").uncheck();
+  await own.getByLabel("Music", { exact: true }).check();
+  await save(own);
+  // The page asks every few seconds, so the switch is turned when its request has left.
+  await own.route("**/manage/dlna", async (route) => {
+    if (route.request().method() === "PUT") await dlna({ enabled: false });
+    await route.fallback();
+  });
+  await dlna({ folders: [music?.id, films?.id] });
+  await save(own);
+  await own.unrouteAll({ behavior: "wait" });
+  const { enabled, folders = [] } = await dlna();
+  assert.deepEqual([enabled, folders.sort()], [false, [music?.id, films?.id].sort()]);
 });
 
 test("the computer chooses the backup folder, and downloads and restores a backup", async () => {

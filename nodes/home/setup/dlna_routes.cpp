@@ -40,19 +40,20 @@ void change_dlna(dlna::PermanentServer& server, const http::ExchangePtr& exchang
   using Type = gateway::JsonMember::Type;
   const auto body = gateway::json_body(
       exchange->request(),
-      {{"enabled", Type::flag, true}, {"everything", Type::flag}, {"folders", Type::texts}});
+      {{"enabled", Type::flag}, {"everything", Type::flag}, {"folders", Type::texts}});
   if (!body) {
     exchange->respond(http::problem_of(body.error()));
     return;
   }
   const auto& wish = body.value();
-  const bool is_on = wish.at("enabled").get<bool>();
+  const bool is_switched = wish.contains("enabled");
+  const bool is_on = wish.value("enabled", server.is_on());
   if (is_on != server.is_on() && !server.fixed_by().empty()) {
     exchange->respond(refuse_fixed("dlna_fixed", server.fixed_by()));
     return;
   }
-  const auto turn = [&server, exchange, is_on](const Result<void>& chosen) {
-    const auto done = chosen ? server.turn(is_on) : chosen;
+  const auto turn = [&server, exchange, is_switched, is_on](const Result<void>& chosen) {
+    const auto done = chosen && is_switched ? server.turn(is_on) : chosen;
     server.on_chosen();
     if (done) {
       show_dlna(server, exchange);

@@ -10,6 +10,7 @@ import { Check, Field, Form, Select } from "../ui/controls";
 import { confirm, Dialog, openDialog } from "../ui/dialog";
 import { askEither } from "../ui/either";
 import { FolderChoice, folderPath } from "./folder_choice";
+import { changedSight } from "./ticks";
 import { isolated, t } from "../words/words";
 
 export const personsPath = () => `${homePath(homeId.value)}/persons`;
@@ -111,8 +112,11 @@ function PersonDialog({ person, onSaved }: { person?: Person; onSaved: (saved: P
     if (!everything && folders.length === 0)
       throw new Error(t("Choose at least one folder, or the whole library."));
     if (!person && !(await isMeantAsNew(name))) return;
+    const now = person && (await fetchPersons()).find(({ id }) => id === person.id);
+    const chosen = { everything, folders };
+    const sight = now ? changedSight(person, chosen, now) : chosen;
     const saved = await addingPerson(name, (word) =>
-      send<Person>("POST", personsPath(), { name, everything, folders, ...word }),
+      send<Person>("POST", personsPath(), { name, ...sight, ...word }),
     );
     if (saved) onSaved(saved);
   };

@@ -11,17 +11,20 @@ import { Panel } from "../ui/entry";
 import { Failure, Loaded } from "../ui/states";
 import { Switch } from "../ui/switch";
 import { FolderChoice } from "../household/folder_choice";
+import { changedSight, sightOf } from "../household/ticks";
 import { t } from "../words/words";
 
 function DlnaFolders({ status, onSaved }: { status: DlnaStatus; onSaved: () => void }) {
-  const [{ folders, everything }, setChoice] = useState({
-    folders: status.folders ?? [],
-    everything: status.everything ?? false,
-  });
+  const [shown, setShown] = useState(status);
+  const [{ folders, everything }, setChoice] = useState(sightOf(status));
   const save = async () => {
     if (!everything && folders.length === 0)
       throw new Error(t("Choose at least one folder, or the whole library."));
-    await send("PUT", "/manage/dlna", { enabled: status.enabled, everything, folders });
+    const now = await get<DlnaStatus>("/manage/dlna");
+    const wish = changedSight(shown, { everything, folders }, now);
+    const saved = await send<DlnaStatus>("PUT", "/manage/dlna", wish);
+    setShown(saved);
+    setChoice(sightOf(saved));
     tell(t("The folders are saved."));
     onSaved();
   };

@@ -9,6 +9,7 @@ import { useLoad } from "../ui/use_load";
 import { Button, Check, Field, Form, verbatim } from "../ui/controls";
 import { Dialog, openDialog } from "../ui/dialog";
 import { Loaded } from "../ui/states";
+import { withTicks } from "../household/ticks";
 import { MissingMark, OtherMissing, type Missing } from "./missing_folders";
 import { t } from "../words/words";
 
@@ -107,6 +108,7 @@ export function Folders({ setup, missing = [], submit, onSaved }: FoldersProps) 
     ...new Set([...setup.folders, ...setup.suggestions, ...(setup.disks ?? [])]),
   ]);
   const [chosen, setChosen] = useState(setup.folders.length ? setup.folders : setup.suggestions);
+  const [shown, setShown] = useState(setup.folders);
   // The first run offers the usual places for disks. They may hold anything, so none is ticked.
   const asksForRoots = setup.firstRun && !setup.rootsFixedBy;
   const [roots, setRoots] = useState<string[]>();
@@ -124,8 +126,13 @@ export function Folders({ setup, missing = [], submit, onSaved }: FoldersProps) 
     const wanted = typed ? [...chosen, typed] : chosen;
     if (wanted.length === 0) throw new Error(t("Choose at least one folder."));
     if (asksForRoots) await send("PUT", "/setup/roots", { folders: chosenRoots });
-    const { folders } = await send<Setup>("PUT", "/setup/folders", { folders: wanted });
-    folders.forEach((path) => tick(path, true));
+    // No other device is signed in during the first run.
+    const now = setup.firstRun ? shown : (await get<Setup>("/setup")).folders;
+    const wish = { folders: withTicks(shown, wanted, now) };
+    const { folders } = await send<Setup>("PUT", "/setup/folders", wish);
+    setOffered((all) => [...new Set([...all, ...folders])]);
+    setChosen(folders);
+    setShown(folders);
     (form.elements.namedItem("path") as HTMLInputElement).value = "";
     onSaved();
   };

@@ -64,7 +64,11 @@ export function VpnSwitches({ lan }: { lan: Load<LanStatus> }) {
   if (!lan.value?.enabled) return null;
   const { interfaces = ["auto"], vpns = [], missing = [], vpnUrl, fixedBy } = lan.value;
   const turn = async (name: string, isOn: boolean) => {
-    const chosen = isOn ? [...interfaces, name] : interfaces.filter((each) => each !== name);
+    // The home replaces the switch and all interfaces, which another tab may have changed.
+    const now = await get<LanStatus>("/lan");
+    if (!now.enabled) return lan.set(now);
+    const others = (now.interfaces ?? ["auto"]).filter((each) => each !== name);
+    const chosen = isOn ? [...others, name] : others;
     const wish = chosen.length > 0 ? { enabled: true, interfaces: chosen } : { enabled: false };
     lan.set(await send<LanStatus>("PUT", "/lan", wish));
   };

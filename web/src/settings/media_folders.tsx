@@ -13,6 +13,7 @@ import { Button, Field, Form, verbatim } from "../ui/controls";
 import { confirm } from "../ui/dialog";
 import { Entry, Panel } from "../ui/entry";
 import { Loaded } from "../ui/states";
+import { withTicks } from "../household/ticks";
 import { Folders, pickFolder, RootChoice } from "./folders";
 import { MissingMark, OtherMissing, type Missing } from "./missing_folders";
 import { isolated, t } from "../words/words";
@@ -44,7 +45,8 @@ async function whoSeesNewFolders(): Promise<string> {
 function Roots({ setup, set }: { setup: Setup; set: (setup: Setup) => void }) {
   const [chosen, setChosen] = useState(setup.roots ?? []);
   const save = async (typed: string, form: HTMLFormElement) => {
-    const folders = typed ? [...chosen, typed] : chosen;
+    const { roots = [] } = await get<Setup>("/setup");
+    const folders = withTicks(setup.roots ?? [], typed ? [...chosen, typed] : chosen, roots);
     const saved = await send<Setup>("PUT", "/setup/roots", { folders });
     (form.elements.namedItem("root") as HTMLInputElement).value = "";
     setChosen(saved.roots ?? []);

@@ -14,7 +14,8 @@ const path = "/manage/tmdb";
 
 function Access({ tmdb, status }: { tmdb: Load<TmdbStatus>; status: TmdbStatus }) {
   const save = async (read: (name: string) => string, form: HTMLFormElement) => {
-    const wanted = { key: read("key") || undefined, language: read("language") };
+    const language = read("language") === status.language ? undefined : read("language");
+    const wanted = { key: read("key") || undefined, language };
     tmdb.set(await send<TmdbStatus>("PUT", path, wanted));
     form.reset();
   };
