@@ -4,12 +4,14 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Homes, Item, Page as Items, Person, Persons } from "../src/api/types";
 import { search } from "../src/text/search";
+import { stored } from "./away_phone";
 import {
   ask,
   button,
   confirm,
   go,
   heading,
+  inspect,
   logIn,
   phone,
   playback,
@@ -91,6 +93,114 @@ test("a waiting change shows, also on a page that is opened anew", async () => {
   await follow("it is unwatched", async () => !(await pressed("Watched").count()));
 });
 
+const isChange = /\/(playlists|favourite|rating)\b.*changeId=/;
+
+/** No change of a list reaches the home during `steps`. Afterwards, all do. */
+async function whileChangesWait(steps: () => Promise<void>): Promise<void> {
+  await page.route(isChange, (route) => route.abort());
+  await steps().finally(() => page.unroute(isChange));
+  await follow("all are sent", async () => (await stored(page))?.outbox.length === 0);
+}
+
+const titlesIn = async (path: string) => (await list(path)).map(({ title }) => title);
+
+async function shows(...titles: string[]): Promise<void> {
+  let shown: string[] = [];
+  await until("the list is as expected", async () => {
+    shown = await main.locator(".row-main .title").allInnerTexts();
+    return shown.join() === titles.join();
+  }).catch(() => assert.deepEqual(shown, titles));
+}
+
+test("waiting hearts and stars show in their lists", async () => {
+  const other = named("Simon & Me");
+  await api(`items/${other.id}/favourite`, "PUT");
+  await api(`items/${named("Rain Season").id}/favourite`, "DELETE");
+  await whileChangesWait(async () => {
+    await show(album);
+    await choose(song.title, "Add to favourites");
+    await choose(other.title, "Remove from favourites");
+    await button(main, "5 stars").click();
+    await go(page, "#/favourites");
+    await shows(song.title);
+    await page.reload();
+    await shows(song.title);
+    await go(page, "#/rated");
+    await heading(page, "Best rated");
+    await shows(song.title);
+    assert.deepEqual(await titlesIn("views/favourites"), [other.title]);
+  });
+  assert.deepEqual(await titlesIn("views/favourites"), [song.title]);
+  await api(`items/${song.id}/favourite`, "DELETE");
+});
+
+test("playlists that wait to be created, renamed and deleted show so", async () => {
+  const before = await titlesIn("views/playlists");
+  const create = (name: string) => api<Item>("playlists", "POST", { name, items: [song.id] });
+  await Promise.all(["Zoo", "Zebra"].map(create));
+  await whileChangesWait(async () => {
+    await go(page, "#/playlists");
+    await button(main, "New playlist").click();
+    await page.getByLabel("Name", { exact: true }).fill("A new one");
+    await confirm(page, "Create");
+    await choose("Zebra", "Delete");
+    await confirm(page, "Delete");
+    await choose("Zoo", "Rename");
+    await page.getByLabel("Name", { exact: true }).fill("Zulu");
+    await confirm(page, "Rename");
+    await shows("A new one", ...before, "Zulu");
+    await page.reload();
+    await shows("A new one", ...before, "Zulu");
+    await main.getByText("Waiting", { exact: true }).waitFor();
+    await inspect(page, "playlists-waiting");
+  });
+  await go(page, "#/playlists");
+  await main.getByRole("link", { name: /^A new one/ }).waitFor();
+  await shows("A new one", ...before, "Zulu");
+});
+
+test("a playlist shows and plays its waiting edits, and the home gets them all", async () => {
+  const [one, two, three] = ["Simon & Me", "!!!", "カタカナ"] as const;
+  const items = [one, two, three].map((title) => named(title).id);
+  const playlist = await api<Item>("playlists", "POST", { name: "Tunnel", items });
+  const expected = [three, two, song.title];
+  await whileChangesWait(async () => {
+    await show(playlist);
+    await choose(three, "Move up");
+    await shows(one, three, two);
+    await choose(one, "Remove from playlist");
+    await shows(three, two);
+    await show(album);
+    await choose(song.title, "Add to playlist");
+    await button(dialog, /^Tunnel/).click();
+    await says(page, "Added to “Tunnel”");
+    await page.reload();
+    await show(playlist);
+    await shows(...expected);
+    await button(main, "Play").click();
+    await until(
+      "it is queued",
+      async () => (await titlesIn("views/queue")).join() === expected.join(),
+    );
+    assert.deepEqual(await titlesIn(`items?parent=${playlist.id}`), [one, two, three]);
+  });
+  assert.deepEqual(await titlesIn(`items?parent=${playlist.id}`), expected);
+});
+
+test("a waiting edit that the home will refuse does not hide another device's", async () => {
+  const [one, two, three] = ["Simon & Me", "!!!", "カタカナ"] as const;
+  const items = [one, two].map((title) => named(title).id);
+  const playlist = await api<Item>("playlists", "POST", { name: "Bridge", items });
+  await whileChangesWait(async () => {
+    await show(playlist);
+    await Promise.all([page.waitForEvent("requestfailed"), choose(two, "Move up")]);
+    await api(`playlists/${playlist.id}/items`, "POST", { items: [named(three).id] });
+    await show(playlist);
+    await shows(one, two, three);
+  });
+  await says(page, "A change to “Bridge” could not be saved.");
+});
+
 test("the history follows another device", async () => {
   await go(page, "#/history");
   await says(page, "Rain Season");
@@ -123,6 +233,8 @@ test("a song is added once, however often its answer is lost", async () => {
   await choose(song.title, "Add to playlist");
   await button(dialog, /^Drive/).click();
   await says(page, "Added to “Drive”");
+  await show(playlist);
+  await shows(song.title);
   await page.unroute(isAddition);
   await Promise.all([page.waitForResponse(isAddition), page.reload()]);
   assert.equal((await list(`items?parent=${playlist.id}`)).length, 1);

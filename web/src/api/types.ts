@@ -11,6 +11,8 @@ export type Item = Api.Item & {
   month?: string;
   /** Of an entry of a kept list: the library has lost it. */
   hasLeft?: boolean;
+  /** It stands for what a waiting change adds to a list. It is `missing` too. */
+  isWaiting?: boolean;
 };
 export type Version = Api.Item;
 export type Page = Omit<Api.Page, "items"> & { items: Item[] };

@@ -93,15 +93,17 @@ function Playlists({ home, items, isAlbum, close }: PlaylistsProps) {
       <Loaded of={playlists}>
         {([all, linked]) => (
           <div class="menu">
-            {all.filter(ownPlaylist).map((one) => (
-              <Button
-                key={one.id}
-                icon={linked.has(one.id) ? mdiLinkVariant : isAlbum ? mdiImage : mdiPlaylistMusic}
-                onClick={() => add(one, linked.has(one.id))}
-              >
-                {facts(one.title, linked.has(one.id) && t("Shared by a link"))}
-              </Button>
-            ))}
+            {all
+              .filter((one) => ownPlaylist(one) && !one.isWaiting)
+              .map((one) => (
+                <Button
+                  key={one.id}
+                  icon={linked.has(one.id) ? mdiLinkVariant : isAlbum ? mdiImage : mdiPlaylistMusic}
+                  onClick={() => add(one, linked.has(one.id))}
+                >
+                  {facts(one.title, linked.has(one.id) && t("Shared by a link"))}
+                </Button>
+              ))}
           </div>
         )}
       </Loaded>

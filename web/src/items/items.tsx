@@ -101,7 +101,7 @@ function useAbout(item: Item): string {
         () => {},
       );
   }, [id]);
-  return (id && name) || about(item);
+  return item.isWaiting ? t("Waiting") : (id && name) || about(item);
 }
 
 /** `titleInSection` is given below the heading of a disc or a work. */

@@ -191,6 +191,12 @@ function playsOn(...changes: Change[]): boolean {
   return from > 0 && to >= from && to < from + playedOnMsMax;
 }
 
+/** Entries that were edited again at the same revision have both edits. The home takes only one. */
+function editsAgain(...changes: Change[]): boolean {
+  const [first, second] = changes.map(({ body }) => (body as Partial<Item>)?.revision);
+  return first !== undefined && first === second;
+}
+
 /**
  * Settles when the home has the change, or when it is clear that the change must wait. It fails if
  * the home refuses, and otherwise gives the change's id. `isAsked`: a person has asked for it, and
@@ -203,7 +209,9 @@ export async function submit(
   isAsked = true,
 ): Promise<string> {
   const change = { id: nextId(), home, method, path, body, title, ...momentNow() };
-  const replaced = outbox.peek().filter((one) => one.path === path && playsOn(one, change));
+  const replaced = outbox
+    .peek()
+    .filter((one) => one.path === path && (playsOn(one, change) || editsAgain(one, change)));
   replaced.forEach((one) => callers.get(one.id)?.());
   const written = store(change, replaced);
   const attempt = new Promise<ApiError | undefined>((settle) => callers.set(change.id, settle));
@@ -240,6 +248,10 @@ effect(() => {
   void [maySend.value, reconnections.value, homes.value, keeps.value];
   awaited.clear();
   void synchronise().then(() => flush());
+});
+effect(() => {
+  if (outbox.value.some(({ path }) => /^playlists|(favourite|rating)$/.test(path)))
+    import("./waiting_lists").catch(() => {});
 });
 effect(() => {
   if (!isClosed.value || isConfirmed.value) return;

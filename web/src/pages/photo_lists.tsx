@@ -20,11 +20,15 @@ function Cards({ items }: { items: Item[] }) {
   const linked = useLinked(homeId.value);
   const card = (item?: Item) =>
     item && (
-      <a class="card" href={hrefOf(item)}>
+      <a class="card" href={item.isWaiting ? undefined : hrefOf(item)}>
         <Cover item={item} size={320} />
         <Words
           title={item.title}
-          about={facts(linked?.has(item.id) && t("Shared by a link"), about(item))}
+          about={
+            item.isWaiting
+              ? t("Waiting")
+              : facts(linked?.has(item.id) && t("Shared by a link"), about(item))
+          }
         />
       </a>
     );

@@ -25,7 +25,15 @@ export interface Listing {
   /** Narrows a view of films or series. */
   filter?: Query;
   isFresh?: Freshness;
+  /** No waiting change adds, removes or moves an entry. */
+  isAnswer?: boolean;
 }
+
+/** library/waiting_lists.ts fills this. Both give nothing unless a waiting change concerns the list. */
+export const waitingLists: {
+  entries?: (listing: Listing) => Promise<Item[]> | undefined;
+  queue?: (listing: Listing, query: Query) => Queued | undefined;
+} = {};
 
 /** True: only the home may answer, and not what is kept. "bare": also without the waiting changes. */
 type Freshness = boolean | "bare";
@@ -95,24 +103,30 @@ const isKept =
   () =>
     keptItems.peek().has(id);
 
-export function fetchPage(listing: Listing, paging: Query): Promise<Page> {
+export async function fetchPage(listing: Listing, paging: Query): Promise<Page> {
   const ask = () => askPage(listing, paging);
-  const kept = () => {
-    const all = keptList(listing);
+  const pageOf = (all?: Item[]) => {
     const from = Number(paging.offset ?? paging.cursor ?? 0);
     const end = from + Number(paging.limit);
     if (!all || Number.isNaN(end)) return undefined;
     const next = end < all.length ? `${end}` : undefined;
     return { items: all.slice(from, end), total: all.length, next };
   };
-  return listing.isFresh ? ask() : orKept(ask, kept, isKept(listing.parent));
+  const kept = () => pageOf(keptList(listing));
+  const edited = waitingLists.entries?.(listing);
+  return (
+    (edited && pageOf(await edited)) ??
+    (listing.isFresh ? ask() : orKept(ask, kept, isKept(listing.parent)))
+  );
 }
 
 export function fetchItem(home: string, id: string, isFresh?: Freshness): Promise<Item> {
   const path = `${homePath(home)}/items/${encodeURIComponent(id)}?followHeirs=true`;
   const turn = nextTurn();
   const ask = async () => taken(home, [await getAgain<Item>(path)], turn, isFresh)[0]!;
-  return isFresh ? ask() : orKept(ask, () => keptItem(id), isKept(id));
+  const kept = (item = keptItem(id)) =>
+    item?.collection === "playlist" ? withWaiting(item) : item;
+  return isFresh ? ask() : orKept(ask, kept, isKept(id));
 }
 
 /** The folders above an item, from the top. */
@@ -123,6 +137,8 @@ export async function ancestorsOf({ home, parent }: Item): Promise<Item[]> {
 
 /** Up to `most` entries of a list, from `offset` on. */
 export async function fetchAll(listing: Listing, most = Infinity, offset = 0): Promise<Item[]> {
+  const edited = waitingLists.entries?.(listing);
+  if (edited) return (await edited).slice(offset, offset + most);
   const items: Item[] = [];
   let paging: Query = offset ? { offset } : {};
   while (items.length < most) {
@@ -162,6 +178,8 @@ type Queued = Promise<{ items: Item[]; index: number }>;
 
 /** What Play on a list queues, and the index at which it starts. The home decides both. */
 export function fetchQueue(listing: Listing, query: Query): Queued {
+  const edited = waitingLists.queue?.(listing, query);
+  if (edited) return edited;
   const isComplete = () => !!listing.parent && isWhole(keptItem(listing.parent));
   // The home queues nothing from a drive that is not connected.
   const here =
