@@ -24,6 +24,10 @@ export default defineConfig({
     assetsInlineLimit: 0,
     chunkSizeWarningLimit: 600,
     modulePreload: { polyfill: false },
+    // The first load lists all other files, whose names would cost it 700 bytes.
+    rollupOptions: {
+      output: { chunkFileNames: "assets/[hash].js", assetFileNames: "assets/[hash][extname]" },
+    },
   },
   server: { host: "127.0.0.1", proxy: { "/api/": { target, headers, changeOrigin: true } } },
 });

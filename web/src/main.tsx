@@ -37,7 +37,6 @@ import "./styles/base.css";
 import "./styles/dialogs.css";
 import "./styles/layout.css";
 import "./styles/library.css";
-import "./styles/viewer.css";
 import "./styles/row_editor.css";
 import "./styles/music.css";
 import "./styles/continue.css";

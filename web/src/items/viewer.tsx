@@ -30,6 +30,7 @@ import { type Sequence } from "../library/paged_list";
 import { useSlideShow } from "./slide_show";
 import { useZoom, type Zoom } from "./zoom";
 import { t } from "../words/words";
+import "../styles/viewer.css";
 
 const Clip = lazy(async () => (await import("../player/film_stage")).Clip);
 const Motion = lazy(async () => (await import("../player/film_stage")).Motion);

@@ -32,6 +32,7 @@ import { Loaded, useTitle } from "../ui/states";
 import { Credits } from "./film_credits";
 import { FilmMatch } from "./film_match";
 import { plural, t } from "../words/words";
+import "../styles/film_page.css";
 
 function WatchedButton({ item, label = t("Watched") }: { item: Item; label?: string }) {
   if (linkSecret) return null;

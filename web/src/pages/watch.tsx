@@ -46,6 +46,7 @@ import { Dialog, openDialog } from "../ui/dialog";
 import { SeekBar } from "../ui/seek_bar";
 import { BackButton, useTitle } from "../ui/states";
 import { t } from "../words/words";
+import "../styles/watch.css";
 
 /** An iPhone shows only the video element itself on the whole screen. */
 const iphone = video as { webkitEnterFullscreen?: () => void; webkitExitFullscreen?: () => void };
