@@ -42,17 +42,6 @@ GrantId sole_id(const LibraryQuestion& question) {
       question);
 }
 
-/// Whether a caller who is not the owner, such as a guest, may send `question` to the library.
-bool is_for_guests(const LibraryQuestion& question) {
-  if (const auto* find = std::get_if<FindFolder>(&question)) {
-    return !find->folder.is_zero();
-  }
-  return std::holds_alternative<BrowseItems>(question) ||
-         std::holds_alternative<SearchItems>(question) ||
-         std::holds_alternative<ShowItem>(question) ||
-         std::holds_alternative<PersonalChange>(question);
-}
-
 template <class Value>
 Result<LibraryAnswer> library_answer(Result<Value> value) {
   return value ? Result<LibraryAnswer>(std::move(value.value())) : value.error();
@@ -469,7 +458,10 @@ FoundStream HomeMachine::locate(const Result<AccessCaller>& caller, const Stream
   const auto scope = scope_of(caller.value(), now);
   const auto id = sole_id(request.within);
   if (!caller.value().rights.is_owner() || !scope.is_all() || !access_.is_link(id)) {
-    return guard_for(caller.value(), now).admit(request, library_->find(request, scope));
+    auto found = library_->find(request, scope);
+    found.source.asker = id_hash(caller.value().personal_account().view());
+    found.source.may_use_preview = caller.value().rights.is_household();
+    return guard_for(caller.value(), now).admit(request, std::move(found));
   }
   const auto link = access_.holding(id, access_context(now));
   if (!link) {
@@ -483,6 +475,7 @@ FoundStream HomeMachine::locate(const Result<AccessCaller>& caller, const Stream
   unnarrowed.within.clear();
   auto found = library_->find(unnarrowed, linked.value().scope_for(request.item),
                               linked.value().knows_cards(), linked.value().approved());
+  found.source.asker = id_hash(id.view());
   return PlaceGuard{library_->store(), withheld_by(link.value())}.admit(request, std::move(found));
 }
 

@@ -50,6 +50,16 @@ bool manages_access(const LibraryQuestion& question) {
   return access != nullptr && (listing == nullptr || listing->kind != GrantKind::person);
 }
 
+bool is_for_guests(const LibraryQuestion& question) {
+  if (const auto* find = std::get_if<FindFolder>(&question)) {
+    return !find->folder.is_zero();
+  }
+  return std::holds_alternative<BrowseItems>(question) ||
+         std::holds_alternative<SearchItems>(question) ||
+         std::holds_alternative<ShowItem>(question) ||
+         std::holds_alternative<PersonalChange>(question);
+}
+
 LibraryScope common_scope(const LibraryScope& one, const LibraryScope& other) {
   if (one.is_all() || other.is_all()) {
     return one.is_all() ? other : one;

@@ -19,6 +19,9 @@ namespace hearth::home {
 /// not: DLNA asks for it as long as a TV is on, which must not keep the home from going dormant.
 [[nodiscard]] bool manages_access(const LibraryQuestion& question);
 
+/// Whether a caller who is not the owner, such as a guest, may send `question` to the library.
+[[nodiscard]] bool is_for_guests(const LibraryQuestion& question);
+
 [[nodiscard]] LibraryScope common_scope(const LibraryScope& one, const LibraryScope& other);
 
 }  // namespace hearth::home

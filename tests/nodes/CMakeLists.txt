@@ -26,6 +26,7 @@ hearth_test(nodes_home
   SOURCES
     nodes/home/scan/probe_test.cpp nodes/home/scan/scanner_test.cpp
     nodes/home/local/stream_server_test.cpp nodes/home/local/rendition_cache_test.cpp
+    nodes/home/local/extractor_test.cpp
     nodes/home/scan/library_moves_test.cpp nodes/home/scan/scan_rules_test.cpp
     nodes/home/outside/listen_order_test.cpp
   LINKS hearth::node_home hearth::node_outside)
@@ -33,6 +34,7 @@ target_compile_definitions(nodes_home_tests PRIVATE
   "HEARTH_PROBE_HELPER=\"$<TARGET_FILE:probe_worker_helper>\"")
 set_tests_properties(nodes_home_tests PROPERTIES FIXTURES_REQUIRED demo_library)
 target_include_directories(nodes_home_tests PRIVATE
+  "${CMAKE_BINARY_DIR}/include_roots/node_home_internal"
   "${CMAKE_BINARY_DIR}/include_roots/node_scan_internal")
 add_dependencies(nodes_home_tests probe_worker_helper)
 

@@ -25,6 +25,10 @@ struct StreamSource {
   CueCut cut = {};  ///< Set if `item` is a track of the disc image at `path`.
   /// Other files that the stream needs: external audio tracks, then later parts or their subtitles.
   std::vector<StreamSource> more = {};
+  /// Stands for the person or link that asks. Those who wait for pictures take turns by it.
+  std::uint64_t asker = 0;
+  /// Only the household may get a tile from a preview, which can show what an edit has covered.
+  bool may_use_preview = false;
 };
 
 struct FoundStream {

@@ -2,10 +2,12 @@
 
 #include "nodes/common/support/monitoring/logging.hpp"
 
+#include <algorithm>
 #include <chrono>
 #include <condition_variable>
 #include <csignal>
 #include <deque>
+#include <list>
 #include <mutex>
 #include <system_error>
 #include <thread>
@@ -19,21 +21,33 @@ struct BlockingPool::State {
   struct Queued {
     Task task;
     Instant since;
+    std::weak_ptr<const void> order;
+  };
+  struct Line {
+    std::uint64_t asker = 0;
+    std::deque<Queued> queue = {};  ///< Never empty.
   };
 
   /// Returns no task when the calling thread is to end.
   Task next() {
     std::unique_lock lock(mutex);
     ++idle;
-    work.wait_for(lock, idle_max, [this] { return is_retired || !queue.empty(); });
+    work.wait_for(lock, idle_max, [this] { return is_retired || !lines.empty(); });
     --idle;
-    if (queue.empty()) {
+    if (lines.empty()) {
       --serving;
       return nullptr;
     }
-    auto task = std::move(queue.front().task);
+    auto& queue = lines.front().queue;
+    auto first = std::move(queue.front());
     queue.pop_front();
-    return task;
+    --queued;
+    if (queue.empty()) {
+      lines.pop_front();
+    } else if (!first.order.expired()) {
+      lines.splice(lines.end(), lines, lines.begin());
+    }
+    return std::move(first.task);
   }
 
   void run() {
@@ -53,7 +67,8 @@ struct BlockingPool::State {
   std::mutex mutex;
   std::condition_variable work;
   std::condition_variable ended;
-  std::deque<Queued> queue;
+  std::list<Line> lines;  ///< The first has the next turn.
+  std::size_t queued = 0;
   std::size_t threads_max = 0;
   std::size_t alive = 0;
   std::size_t serving = 0;  ///< Threads that will look at the queue again.
@@ -65,11 +80,16 @@ BlockingPool::BlockingPool(std::size_t threads_max) : state_(std::make_shared<St
   state_->threads_max = threads_max;
 }
 
-void BlockingPool::post(Task task) const {
+void BlockingPool::post(Task task, std::uint64_t asker, std::weak_ptr<const void> order) const {
   const auto state = state_;  // The task may destroy this handle before the call returns.
   std::unique_lock lock(state->mutex);
-  state->queue.push_back({std::move(task), std::chrono::steady_clock::now()});
-  if (state->queue.size() > state->idle && state->serving < state->threads_max) {
+  auto line = std::ranges::find(state->lines, asker, &State::Line::asker);
+  if (line == state->lines.end()) {
+    line = state->lines.insert(line, {asker});
+  }
+  line->queue.push_back({std::move(task), std::chrono::steady_clock::now(), std::move(order)});
+  ++state->queued;
+  if (state->queued > state->idle && state->serving < state->threads_max) {
     try {
       std::thread([state] { state->run(); }).detach();
       ++state->serving;
@@ -83,11 +103,11 @@ void BlockingPool::post(Task task) const {
   state->work.notify_one();
 }
 
-bool BlockingPool::is_behind_by(std::size_t tasks) const {
+bool BlockingPool::is_behind_by(std::size_t tasks, std::uint64_t asker) const {
   const std::lock_guard lock(state_->mutex);
-  const auto& queue = state_->queue;
-  return !queue.empty() && queue.size() >= tasks &&
-         std::chrono::steady_clock::now() - queue.front().since >= std::chrono::seconds{1};
+  const auto line = std::ranges::find(state_->lines, asker, &State::Line::asker);
+  return line != state_->lines.end() && line->queue.size() >= tasks &&
+         std::chrono::steady_clock::now() - line->queue.front().since >= std::chrono::seconds{1};
 }
 
 void BlockingPool::retire(Instant deadline) const {

@@ -4,6 +4,7 @@
 
 #include <any>
 #include <cstddef>
+#include <cstdint>
 #include <functional>
 #include <memory>
 
@@ -19,9 +20,11 @@ class BlockingPool {
 
   explicit BlockingPool(std::size_t threads_max);
 
-  void post(Task task) const;
-  /// Whether at least `tasks` are queued and the oldest has waited for a second.
-  [[nodiscard]] bool is_behind_by(std::size_t tasks) const;
+  /// The tasks of one asker start in order, and askers take turns. A task whose `order` is gone
+  /// still runs, but is taken to end at once, and does not use up a turn.
+  void post(Task task, std::uint64_t asker = 0, std::weak_ptr<const void> order = {}) const;
+  /// Whether at least `tasks` of `asker` are queued and the oldest has waited for a second.
+  [[nodiscard]] bool is_behind_by(std::size_t tasks, std::uint64_t asker = 0) const;
   /// From now on, threads end as soon as they are idle. Waits for that until `deadline`.
   void retire(Instant deadline) const;
 

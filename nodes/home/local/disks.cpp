@@ -10,7 +10,8 @@ Disks::~Disks() {
   // The first round tells all pools, so that a hung one delays no other.
   for (const Instant deadline : {now, now + Millis{150}}) {
     for (const auto& [root, disk] : disks_) {
-      for (const auto* pool : {&disk.sends, &disk.pictures, &disk.subtitles, &disk.reads}) {
+      for (const auto* pool :
+           {&disk.sends, &disk.tiles, &disk.pictures, &disk.subtitles, &disk.reads}) {
         pool->retire(deadline);
       }
     }

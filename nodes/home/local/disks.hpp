@@ -13,7 +13,8 @@ namespace hearth::home {
 struct Disk {
   BlockingPool reads{8};      ///< Open, read and close files.
   BlockingPool sends{1024};   ///< One thread for each sendfile transfer.
-  BlockingPool pictures{2};   ///< Each thread keeps a probe worker.
+  BlockingPool tiles{2};      ///< Quick pictures and texts. Each thread keeps a probe worker.
+  BlockingPool pictures{2};   ///< Likewise. Large pictures and the frames of films take seconds.
   BlockingPool subtitles{2};  ///< Likewise. An embedded track takes a pass over the whole film.
 };
 

@@ -19,7 +19,11 @@ namespace {
 
 /// The result is cached, so a client that gave up on a large film gets it at its next try.
 constexpr Millis embedded_subtitle_timeout{600'000};
-constexpr std::size_t extractions_queued_max = 192;
+constexpr std::size_t extractions_queued_max = 192;  ///< For each asker.
+/// The largest size in which apps ask for the covers of a page.
+constexpr std::uint32_t cover_side_max = 800;
+/// Up to this size, a picture of any format is decoded about as quickly as a phone's JPEG.
+constexpr std::uint64_t quick_pixels_max = 2'000'000;
 
 class MemoryContent final : public StreamContent {
  public:
@@ -68,6 +72,27 @@ std::string_view media_extension_of(std::string_view path) {
   return type == nullptr ? std::string_view{} : type->extension;
 }
 
+bool fits_into(const Rendition& rendition, std::uint32_t side) {
+  return std::min(rendition.width_max, rendition.height_max) != 0 &&
+         std::max(rendition.width_max, rendition.height_max) <= side;
+}
+
+bool is_heif(const StreamSource& source) {
+  return !source.art_file &&
+         (source.item.mime.starts_with("image/hei") || source.item.mime == "image/avif");
+}
+
+/// Only a JPEG file can be decoded at a fraction of its size.
+bool is_slow_to_shrink(const StreamSource& source, const Rendition& rendition) {
+  const auto& item = source.item;
+  if (source.art_file || source.embedded_art) {
+    return false;
+  }
+  return item.kind == ItemKind::video ||
+         (std::uint64_t{item.width} * item.height > quick_pixels_max &&
+          (item.mime != "image/jpeg" || !fits_into(rendition, cover_side_max)));
+}
+
 }  // namespace
 
 void answer_orders(const std::vector<PendingOrder>& orders, Result<Bytes> bytes) {
@@ -89,7 +114,16 @@ struct Extractor::Job {
   ProbeTask task = ProbeTask::art;
   ProbeParameters parameters = {};
   bool reads_whole_film = false;
+  bool is_slow_picture = false;  ///< If it is made from the whole file, and not from a preview.
   RenditionCache::Key key = {};
+
+  [[nodiscard]] const BlockingPool& pool() const {
+    const auto& disk = file->disk();
+    if (reads_whole_film) {
+      return disk.subtitles;
+    }
+    return task == ProbeTask::jpeg && is_slow_picture ? disk.pictures : disk.tiles;
+  }
 };
 
 Extractor::Extractor(ProbeOptions probe, const ContentOptions& options)
@@ -100,8 +134,12 @@ Result<Extractor::Job> Extractor::job_for(const ContentOrder& order,
   const auto& source = order.source;
   const auto& rendition = order.request.rendition;
   Job job{file, std::string(media_extension_of(source.path))};
-  if (rendition.format == RenditionFormat::jpeg) {
-    job.task = ProbeTask::jpeg;
+  const bool is_jpeg = rendition.format == RenditionFormat::jpeg;
+  if (is_jpeg) {
+    const bool tries_preview =
+        source.may_use_preview && is_heif(source) && fits_into(rendition, tile_side);
+    job.task = tries_preview ? ProbeTask::preview : ProbeTask::jpeg;
+    job.is_slow_picture = is_slow_to_shrink(source, rendition);
     job.parameters.width_max = rendition.width_max;
     job.parameters.height_max = rendition.height_max;
   } else if (rendition.format == RenditionFormat::lyrics) {
@@ -118,10 +156,13 @@ Result<Extractor::Job> Extractor::job_for(const ContentOrder& order,
     job.parameters.frame_rate_mhz = source.item.details.picture.frame_rate_mhz;
     job.reads_whole_film = !source.subtitle_file;
   }
-  const auto version = job.task <= ProbeTask::jpeg ? picture_decoder_version : decoder_version;
+  const auto version =
+      is_jpeg || job.task == ProbeTask::art ? picture_decoder_version : decoder_version;
+  // The task keeps tiles from previews apart. Release 0.9 cached such tiles under the task `jpeg`.
+  const auto* mark = is_heif(source) ? "heif " : "";
   // The ctime shows an edit by a tool that keeps the size and restores the mtime.
   const auto name =
-      fmt::format("{} {} {}x{} {} {} {} {} {}/{}", version, static_cast<int>(job.task),
+      fmt::format("{}{} {} {}x{} {} {} {} {} {}/{}", mark, version, static_cast<int>(job.task),
                   job.parameters.width_max, job.parameters.height_max,
                   source.subtitle_file ? job.parameters.frame_rate_mhz : job.parameters.stream,
                   file->identity().size, file->identity().mtime_ns, file->ctime_ns(), source.folder,
@@ -146,37 +187,56 @@ void Extractor::open(const std::shared_ptr<const ContentOrder>& order,
     answer_orders({order}, std::move(*cached));
     return;
   }
-  const auto& pool = job.reads_whole_film ? file->disk().subtitles : file->disk().pictures;
-  if (pool.is_behind_by(extractions_queued_max)) {
+  if (job.pool().is_behind_by(extractions_queued_max, order->source.asker)) {
     order->done(Error{ErrorCode::overloaded, ""});
     return;
   }
+  enqueue(job, order);
+}
+
+/// Each order queues the job in its asker's turn, and the first of those turns does it for all.
+void Extractor::enqueue(const Job& job, const std::shared_ptr<const ContentOrder>& order) {
   const std::lock_guard lock(mutex_);
-  const auto [entry, is_new] = waiting_.try_emplace(job.key);
-  std::erase_if(entry->second, std::mem_fn(&PendingOrder::expired));
-  entry->second.emplace_back(order);
-  if (is_new) {
-    pool.post([self = shared_from_this(), job](std::any& worker) { self->run(job, worker); });
+  auto& waiting = waiting_[job.key];
+  std::erase_if(waiting.orders, std::mem_fn(&PendingOrder::expired));
+  waiting.orders.emplace_back(order);
+  if (!waiting.is_running) {
+    job.pool().post([self = shared_from_this(), job](std::any& worker) { self->run(job, worker); },
+                    order->source.asker, order);
   }
 }
 
 void Extractor::run(const Job& job, std::any& worker) {
   std::unique_lock lock(mutex_);
   const auto entry = waiting_.find(job.key);
-  std::erase_if(entry->second, std::mem_fn(&PendingOrder::expired));
-  if (entry->second.empty() || stop_.stop_requested()) {
+  if (entry == waiting_.end() || entry->second.is_running) {
+    return;
+  }
+  std::erase_if(entry->second.orders, std::mem_fn(&PendingOrder::expired));
+  if (entry->second.orders.empty() || stop_.stop_requested()) {
     waiting_.erase(entry);
     return;
   }
+  entry->second.is_running = true;
   lock.unlock();
   auto bytes = extract(job, worker);
   if (bytes && job.task != ProbeTask::art && !stop_.stop_requested()) {
     cache_.store(job.key, bytes.value());
   }
   lock.lock();
-  const auto orders = waiting_.extract(entry);
+  const auto orders = std::move(waiting_.extract(entry).mapped().orders);
   lock.unlock();
-  answer_orders(orders.mapped(), std::move(bytes));
+  if (job.task != ProbeTask::preview || bytes || bytes.error().code != ErrorCode::not_convertible) {
+    answer_orders(orders, std::move(bytes));
+    return;
+  }
+  auto whole = job;
+  whole.task = ProbeTask::jpeg;
+  for (const auto& pending : orders) {
+    if (const auto order = pending.lock()) {
+      enqueue(whole, order);
+    }
+  }
 }
 
 Result<Bytes> Extractor::extract(const Job& job, std::any& worker) {

@@ -17,7 +17,8 @@ namespace hearth::home {
 void answer_orders(const std::vector<PendingOrder>& orders, Result<Bytes> bytes);
 
 /// Extractor has probe workers make embedded covers, thumbnails and subtitles. Equal orders share
-/// one job, and a job that nobody waits for any more is not started. Any thread may call it.
+/// one job, and a job that nobody waits for any more is not started. Quick jobs have other workers
+/// than slow ones, and at each kind the askers take turns. Any thread may call it.
 class Extractor final : public std::enable_shared_from_this<Extractor> {
  public:
   Extractor(ProbeOptions probe, const ContentOptions& options);
@@ -30,9 +31,14 @@ class Extractor final : public std::enable_shared_from_this<Extractor> {
 
  private:
   struct Job;
+  struct Waiting {
+    std::vector<PendingOrder> orders;
+    bool is_running = false;
+  };
 
   [[nodiscard]] static Result<Job> job_for(const ContentOrder& order,
                                            const std::shared_ptr<FileContent>& file);
+  void enqueue(const Job& job, const std::shared_ptr<const ContentOrder>& order);
   void run(const Job& job, std::any& worker);
   [[nodiscard]] Result<Bytes> extract(const Job& job, std::any& worker);
 
@@ -40,7 +46,7 @@ class Extractor final : public std::enable_shared_from_this<Extractor> {
   RenditionCache cache_;
   std::stop_source stop_;
   std::mutex mutex_;
-  std::map<RenditionCache::Key, std::vector<PendingOrder>> waiting_;
+  std::map<RenditionCache::Key, Waiting> waiting_;
 };
 
 }  // namespace hearth::home

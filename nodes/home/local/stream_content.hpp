@@ -33,6 +33,9 @@ class StreamContent {
   }
 };
 
+/// The longer side of a photo's tile in the app, in pixels.
+inline constexpr std::uint32_t tile_side = 320;
+
 struct OpenedContent {
   StreamHeader header;
   std::shared_ptr<StreamContent> content;  ///< May be null if no bytes were asked for.

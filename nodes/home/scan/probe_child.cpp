@@ -110,6 +110,8 @@ Bytes carry_out(const Order& order) {
     case ProbeTask::lyrics: return read_lyrics(file, type);
     case ProbeTask::jpeg:
       return make_jpeg(file, known, {order.parameters.width_max, order.parameters.height_max});
+    case ProbeTask::preview:
+      return heif_preview_jpeg(file, {order.parameters.width_max, order.parameters.height_max});
     case ProbeTask::webvtt: return convert_subtitles(file, known, stream, CueFormat::webvtt, rate);
     case ProbeTask::key_frames: return key_frames_text(file);
     case ProbeTask::srt: return convert_subtitles(file, known, stream, CueFormat::srt, rate);

@@ -43,6 +43,7 @@ enum class ProbeTask : std::uint8_t {
   key_frames = 6,  ///< As `RenditionFormat::key_frames`.
   lyrics = 7,      ///< UTF-8, of a song's tags, or of a text file if the extension is empty.
   prove = 8,       ///< As `describe`, but a photo is read whole, for its proof.
+  preview = 9,     ///< As `jpeg`, but only of the preview inside a HEIF file.
 };
 
 /// One child. Used by one thread. The child is started by the first `send` and after every death.

@@ -2,6 +2,7 @@
 
 #include "nodes/home/scan/decode/ascii.hpp"
 
+#include <algorithm>
 #include <cstdlib>
 #include <dlfcn.h>
 #include <filesystem>
@@ -62,6 +63,24 @@ SourcePtr open_vips_source(const ByteSource& picture) {
   }
   ::lseek(picture.file(), 0, SEEK_SET);
   return SourcePtr(vips_source_new_from_descriptor(picture.file()));
+}
+
+bool has_heif_box(const ByteSource& picture) {
+  return picture.read(4, 4) == "ftyp";
+}
+
+ImagePtr load_heif(const SourcePtr& source, gboolean wants_preview) {
+  return ImagePtr(source ? vips_image_new_from_source(source.get(), "", "access",
+                                                      VIPS_ACCESS_SEQUENTIAL, "thumbnail",
+                                                      wants_preview, nullptr)
+                         : nullptr);
+}
+
+/// Encoders round a preview's shorter side to an even number, so it may be off by under two pixels.
+bool has_shape_of(PictureSize preview, PictureSize whole) {
+  const auto skew =
+      std::int64_t{preview.width} * whole.height - std::int64_t{preview.height} * whole.width;
+  return std::abs(skew) < 2 * std::int64_t{std::max(whole.width, whole.height)};
 }
 
 std::string metadata_block(VipsImage* image, const char* name) {
@@ -190,15 +209,28 @@ Bytes shrink_to_jpeg(const ByteSource& picture, int orientation, PictureSize box
   if (!header || std::int64_t{header->size.width} * header->size.height > decoded_pixels_max) {
     return {};
   }
-  auto jpeg =
-      thumbnail_jpeg(vips_thumbnail_source, open_vips_source(picture).get(), orientation, box);
-  if (!jpeg.empty() || picture.read(4, 4) != "ftyp") {
-    return jpeg;
-  }
-  // libvips prefers the thumbnail inside a HEIF file, but cannot decode those of some cameras.
   const auto source = open_vips_source(picture);
-  const ImagePtr whole(vips_image_new_from_source(source.get(), "", nullptr));
-  return thumbnail_jpeg(vips_thumbnail_image, whole.get(), orientation, box);
+  if (!has_heif_box(picture)) {
+    return thumbnail_jpeg(vips_thumbnail_source, source.get(), orientation, box);
+  }
+  // Given the source, libvips would take the file's preview whenever that is larger than the box.
+  return thumbnail_jpeg(vips_thumbnail_image, load_heif(source, FALSE).get(), orientation, box);
+}
+
+Bytes heif_preview_jpeg(const ByteSource& picture, PictureSize box) {
+  const auto header = has_heif_box(picture) ? read_picture_header(picture) : std::nullopt;
+  const auto preview = header ? load_heif(open_vips_source(picture), TRUE) : nullptr;
+  if (!preview) {
+    return {};
+  }
+  const PictureSize size{static_cast<std::uint32_t>(preview->Xsize),
+                         static_cast<std::uint32_t>(preview->Ysize)};
+  // libvips gives the whole picture if it finds no preview.
+  if (size.width >= header->size.width || !has_shape_of(size, header->size) ||
+      (size.width < box.width && size.height < box.height)) {
+    return {};
+  }
+  return thumbnail_jpeg(vips_thumbnail_image, preview.get(), 1, box);
 }
 
 Bytes shrink_to_jpeg(const Pixels& pixels, int orientation, PictureSize box) {

@@ -43,8 +43,11 @@ struct PictureHeader {
 [[nodiscard]] std::optional<PictureHeader> read_picture_header(const ByteSource& picture);
 
 /// An upright sRGB JPEG without metadata that fits into `box`. Nothing is enlarged, and
-/// transparency becomes white. The result is empty after an error.
+/// transparency becomes white. It is made from the whole picture, and is empty after an error.
 [[nodiscard]] Bytes shrink_to_jpeg(const ByteSource& picture, int orientation, PictureSize box);
 [[nodiscard]] Bytes shrink_to_jpeg(const Pixels& pixels, int orientation, PictureSize box);
+/// Likewise from the preview inside a HEIF or AVIF file. It is empty if there is none that has the
+/// picture's shape, fills `box` and can be decoded, which those of some Sony cameras cannot.
+[[nodiscard]] Bytes heif_preview_jpeg(const ByteSource& picture, PictureSize box);
 
 }  // namespace hearth::home

@@ -10,6 +10,7 @@ import subprocess
 from suite import PATIENCE
 
 DESCRIBE, ART, JPEG, WEBVTT, SRT = range(1, 6)
+PREVIEW = 9
 SCHEMA = pathlib.Path(__file__).parents[4] / "messages/schema/home.capnp"
 
 

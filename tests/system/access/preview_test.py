@@ -1,0 +1,61 @@
+"""Only the household gets tiles from a HEIF file's preview, which may show what an edit covers."""
+
+import json
+import pathlib
+import unittest
+import urllib.request
+
+from access.share_place_test import ShareSite
+from cluster import wait_for
+from home.backup_site import HomeTest
+from library.catalogue.heif_test import colour_of, red_photo
+from suite import PATIENCE
+
+SIZES = (128, 320)
+
+
+def write_photo(path: pathlib.Path, work: pathlib.Path, preview: tuple[int, int]) -> None:
+    path.parent.mkdir(exist_ok=True)
+    path.write_bytes(red_photo(work, (640, 480), preview))
+
+
+class LinkPreviewTest(HomeTest):
+    def start(self, preview: tuple[int, int]) -> dict:
+        write_photo(self.music / "Trip/Bay.heic", self.work, preview)
+        self.pc.up("--standalone", "--media", self.music).scanned()
+        return self.pc.view("photos")[0]
+
+    def own_colour(self, photo: dict, size: int) -> str:
+        url = f"{photo['thumbnailUrl']}?size={size}"
+        with urllib.request.urlopen(url, timeout=PATIENCE) as answer:
+            return colour_of(answer.read())
+
+    def test_a_link_gets_the_whole_picture_although_the_owner_s_tile_is_cached(self) -> None:
+        photo = self.start((320, 240))
+        self.assertEqual([self.own_colour(photo, size) for size in SIZES], ["blue", "blue"])
+        for originals in (False, True):
+            wishes = {"item": photo["id"], "originals": originals}
+            link = self.pc.call("POST", "links", wishes, 201)["url"]
+            shown = json.loads(self.pc.at_public(link.replace("/s/", "/api/v1/shared/"))[2])
+            for size in SIZES:
+                tile = self.pc.at_public(f"{shown['item']['thumbnailUrl']}?size={size}")[2]
+                self.assertEqual(colour_of(tile), "red")
+
+    def test_the_owner_gets_the_whole_picture_if_the_preview_has_another_shape(self) -> None:
+        self.assertEqual(self.own_colour(self.start((320, 232)), 320), "red")
+
+    def test_an_opened_photo_is_the_whole_picture(self) -> None:
+        self.assertEqual(self.own_colour(self.start((480, 360)), 400), "red")
+
+
+class SharePreviewTest(ShareSite):
+    def test_a_friend_gets_the_whole_picture_also_with_the_originals(self) -> None:
+        write_photo(self.media / "Trip/Edited.heic", self.work, (320, 240))
+        self.share("Attic:Trip", "--originals")
+        photo = wait_for("the photo", lambda: self.files("Trip").get("Edited.heic"), pause=0.3)
+        for size in SIZES:
+            self.assertEqual(colour_of(self.fetch(f"{photo['thumbnailUrl']}?size={size}")), "red")
+
+
+if __name__ == "__main__":
+    unittest.main()
