@@ -59,6 +59,12 @@ void serve_rendition(http::EventLoop& loop, media::MediaSource& library, const M
           : send(rendition.value().start_ms);
     }
   };
+  // Nothing in the item decides how a thumbnail is made, and the home checks access when it opens
+  // it.
+  if (file == "thumbnail.jpg") {
+    serve(home::Item{});
+    return;
+  }
   // A playlist that is planned here depends on the caller's languages, so it needs the item anew.
   file.ends_with(".m3u8") && !query->find("copy")
       ? library.show(name.home, name.item, serve)

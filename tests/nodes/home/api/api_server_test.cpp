@@ -8,6 +8,7 @@
 
 #include <gtest/gtest.h>
 
+#include <atomic>
 #include <memory>
 #include <nlohmann/json.hpp>
 #include <string>
@@ -41,6 +42,7 @@ class MemorySource final : public media::MediaSource {
   }
   void ask(const NodeId& /*home*/, const home::LibraryQuestion& question,
            media::Reply<home::LibraryAnswer> reply) override {
+    ++questions;
     const auto* query = std::get_if<home::SearchItems>(&question);
     if (std::holds_alternative<home::StartRescan>(question)) {
       later(reply, Error{ErrorCode::not_allowed, ""});
@@ -66,12 +68,14 @@ class MemorySource final : public media::MediaSource {
       });
     };
     const home::StreamHeader header{0, track_.version, track_.size, fetch.offset, track_.mime};
-    const auto part = song.substr(fetch.offset, fetch.end - fetch.offset);
+    const auto part = song.substr(0, fetch.end == 0 ? song.size() : fetch.end).substr(fetch.offset);
     step([&consumer, header] { consumer.on_header(header); });
     step([&consumer, part] { consumer.on_media(Bytes(part.begin(), part.end())); });
     step([&consumer] { consumer.on_end(); });
     return stream;
   }
+
+  std::atomic<int> questions = 0;
 
  private:
   template <class Reply, class Value>
@@ -124,6 +128,13 @@ TEST_F(ApiOverMemory, BrowsesSearchesAndPlays) {
   const auto part = ask("GET", path, "Range: bytes=4-8\r\n");
   EXPECT_EQ(part.status, 206U);
   EXPECT_EQ(part.body, "bytes");
+}
+
+TEST_F(ApiOverMemory, AThumbnailCostsNoQuestionToTheLibrary) {
+  const auto url = json(home_path() + "/items")["items"][0]["mediaUrl"].get<std::string>();
+  const int before = source_.questions;
+  EXPECT_EQ(ask("GET", url.substr(url.find("/media/")) + "/thumbnail.jpg", "").body, song);
+  EXPECT_EQ(source_.questions, before);
 }
 
 TEST_F(ApiOverMemory, PassesOnWhatTheSourceRefusesItsCaller) {
