@@ -26,7 +26,7 @@ hearth_test(nodes_home
   SOURCES
     nodes/home/scan/probe_test.cpp nodes/home/scan/scanner_test.cpp
     nodes/home/local/stream_server_test.cpp nodes/home/local/rendition_cache_test.cpp
-    nodes/home/local/extractor_test.cpp
+    nodes/home/local/extractor_test.cpp nodes/home/local/tile_preparer_test.cpp
     nodes/home/scan/library_moves_test.cpp nodes/home/scan/scan_rules_test.cpp
     nodes/home/outside/listen_order_test.cpp
   LINKS hearth::node_home hearth::node_outside)

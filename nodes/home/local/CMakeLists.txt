@@ -4,10 +4,10 @@ hearth_layer(node_home FOLDER nodes/home/local
     served_stream.cpp stream_server.cpp blocking_pool.cpp disks.cpp local_source.cpp
     rendition_cache.cpp content_opener.cpp extractor.cpp file_content.cpp local_stream.cpp
     transcode_content.cpp music_content.cpp music_opener.cpp
-    object_reader.cpp joined_text.cpp
+    object_reader.cpp joined_text.cpp tile_preparer.cpp
     door_listener.cpp
   HEADERS
-    object_reader.hpp
+    object_reader.hpp tile_preparer.hpp
     content_opener.hpp local_source.hpp rendition_cache.hpp stream_content.hpp stream_server.hpp
     door_listener.hpp
   INTERNAL

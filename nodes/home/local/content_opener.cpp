@@ -46,10 +46,10 @@ bool is_sound_or_film(const ContentOrder& order) {
          (format == RenditionFormat::original || media::is_transcoded(format));
 }
 
-/// StreamUse notes which contents are open. Any thread may call it.
+/// StreamUse notes which contents or orders are open. Any thread may call it.
 class StreamUse {
  public:
-  void add(const std::shared_ptr<StreamContent>& content) {
+  void add(const std::shared_ptr<const void>& content) {
     const std::lock_guard lock(mutex_);
     forget_closed();
     contents_.push_back(content);
@@ -69,7 +69,12 @@ class StreamUse {
   }
 
   std::mutex mutex_;
-  std::vector<std::weak_ptr<StreamContent>> contents_;
+  std::vector<std::weak_ptr<const void>> contents_;
+};
+
+struct ContentUse {
+  StreamUse played;
+  StreamUse served;
 };
 
 }  // namespace
@@ -123,7 +128,7 @@ class ContentOpener::Impl {
     });
   }
 
-  [[nodiscard]] const std::shared_ptr<StreamUse>& use() const { return use_; }
+  [[nodiscard]] const std::shared_ptr<ContentUse>& use() const { return use_; }
 
  private:
   /// `self` may be gone, and is used only through the mailbox.
@@ -153,7 +158,7 @@ class ContentOpener::Impl {
     }
   }
 
-  std::shared_ptr<StreamUse> use_ = std::make_shared<StreamUse>();
+  std::shared_ptr<ContentUse> use_ = std::make_shared<ContentUse>();
   Disks disks_;
   std::shared_ptr<Extractor> extractor_;
   MusicOpener music_;
@@ -171,19 +176,28 @@ ContentOpener::ContentOpener(const ProbeOptions& probe, const ContentOptions& op
 ContentOpener::~ContentOpener() = default;
 
 bool ContentOpener::has_streamed() {
-  return impl_->use()->take();
+  return impl_->use()->played.take();
+}
+
+bool ContentOpener::has_served() {
+  return impl_->use()->served.take();
 }
 
 std::shared_ptr<const void> ContentOpener::open(ContentOrder order) {
-  if (is_sound_or_film(order)) {
-    order.done = [use = impl_->use(), done = std::move(order.done)](Result<OpenedContent> opened) {
+  auto held = std::make_shared<ContentOrder>(std::move(order));
+  if (!held->is_unasked) {
+    impl_->use()->served.add(held);
+    held->done = [use = impl_->use(), plays = is_sound_or_film(*held),
+                  done = std::move(held->done)](Result<OpenedContent> opened) {
       if (opened && opened.value().content) {
-        use->add(opened.value().content);
+        use->served.add(opened.value().content);
+        if (plays) {
+          use->played.add(opened.value().content);
+        }
       }
       done(std::move(opened));
     };
   }
-  auto held = std::make_shared<const ContentOrder>(std::move(order));
   impl_->open(held);
   return held;
 }

@@ -32,6 +32,8 @@ class ContentOpener final {
 
   /// Whether sound or a film has been open at any time since the last call.
   [[nodiscard]] bool has_streamed();
+  /// Likewise for anything that somebody has asked for, from the request to its last byte.
+  [[nodiscard]] bool has_served();
 
  private:
   class Impl;

@@ -5,6 +5,10 @@
 
 namespace hearth::home {
 
+std::string disk_root(const std::string& folder, const std::string& path, const DiskState& state) {
+  return (folder + '/' + path).substr(0, std::max<std::size_t>(folder.size(), state.mount_bytes));
+}
+
 Disks::~Disks() {
   const auto now = std::chrono::steady_clock::now();
   // The first round tells all pools, so that a hung one delays no other.
@@ -19,8 +23,7 @@ Disks::~Disks() {
 }
 
 Disk Disks::of(const StreamSource& source) {
-  const auto length = std::max<std::size_t>(source.folder.size(), source.disk.mount_bytes);
-  const auto root = (source.folder + '/' + source.path).substr(0, length);
+  const auto root = disk_root(source.folder, source.path, source.disk);
   const std::lock_guard lock(mutex_);
   return disks_[root];
 }

@@ -18,6 +18,10 @@ struct Disk {
   BlockingPool subtitles{2};  ///< Likewise. An embedded track takes a pass over the whole film.
 };
 
+/// The media folder, or the mount point in it, that holds the file at `path`.
+[[nodiscard]] std::string disk_root(const std::string& folder, const std::string& path,
+                                    const DiskState& state);
+
 /// Disks gives each media folder, and each mount point in one, threads of its own. Any thread may
 /// call it.
 class Disks {

@@ -115,6 +115,7 @@ struct Extractor::Job {
   ProbeParameters parameters = {};
   bool reads_whole_film = false;
   bool is_slow_picture = false;  ///< If it is made from the whole file, and not from a preview.
+  bool is_unasked = false;
   RenditionCache::Key key = {};
 
   [[nodiscard]] const BlockingPool& pool() const {
@@ -134,6 +135,7 @@ Result<Extractor::Job> Extractor::job_for(const ContentOrder& order,
   const auto& source = order.source;
   const auto& rendition = order.request.rendition;
   Job job{file, std::string(media_extension_of(source.path))};
+  job.is_unasked = order.is_unasked;
   const bool is_jpeg = rendition.format == RenditionFormat::jpeg;
   if (is_jpeg) {
     const bool tries_preview =
@@ -183,6 +185,10 @@ void Extractor::open(const std::shared_ptr<const ContentOrder>& order,
     return;
   }
   const auto& job = planned.value();
+  if (job.is_unasked && !cache_.wants_unasked(job.key)) {
+    order->done(Error{ErrorCode::limit_reached, ""});
+    return;
+  }
   if (auto cached = cache_.find(job.key)) {
     answer_orders({order}, std::move(*cached));
     return;
@@ -221,7 +227,7 @@ void Extractor::run(const Job& job, std::any& worker) {
   lock.unlock();
   auto bytes = extract(job, worker);
   if (bytes && job.task != ProbeTask::art && !stop_.stop_requested()) {
-    cache_.store(job.key, bytes.value());
+    cache_.store(job.key, bytes.value(), job.is_unasked);
   }
   lock.lock();
   const auto orders = std::move(waiting_.extract(entry).mapped().orders);

@@ -5,6 +5,7 @@
 #include "nodes/common/support/files/unique_fd.hpp"
 
 #include <algorithm>
+#include <chrono>
 #include <fcntl.h>
 #include <sys/stat.h>
 #include <system_error>
@@ -20,6 +21,10 @@ using CacheChecksum = FixedBytes<struct CacheChecksumTag, 16>;
 
 /// The cache leaves this much of the disk to the home's own data.
 constexpr std::uint64_t cache_free_bytes_min = 64U << 20U;
+/// An unasked entry gets this age. It evicts only what is a day older, and so none of its own scan.
+constexpr std::chrono::days unasked_age{30};
+constexpr auto spare_age = unasked_age + std::chrono::days{1};
+constexpr std::uint64_t usual_tile_bytes = 32U << 10U;
 
 std::uint64_t in_whole_blocks(std::uint64_t bytes) {
   constexpr std::uint64_t block = 4096;
@@ -47,9 +52,15 @@ std::optional<Bytes> read_cache_entry(const fs::path& path, std::uint64_t bytes_
   return Bytes(bytes.begin(), bytes.end());
 }
 
-void mark_as_used(const fs::path& path) {
+std::time_t time_ago(std::chrono::days age) {
+  return std::chrono::system_clock::to_time_t(std::chrono::system_clock::now() - age);
+}
+
+/// Returns the time that it has noted.
+std::time_t mark_as_used(const fs::path& path, std::chrono::days age = {}) {
   std::error_code ignored;
-  fs::last_write_time(path, fs::file_time_type::clock::now(), ignored);
+  fs::last_write_time(path, fs::file_time_type::clock::now() - age, ignored);
+  return time_ago(age);
 }
 
 }  // namespace
@@ -68,33 +79,61 @@ std::optional<Bytes> RenditionCache::find(const Key& key) {
   auto bytes = read_cache_entry(path, found->second->bytes);
   if (bytes) {
     by_use_.splice(by_use_.end(), by_use_, found->second);
-    mark_as_used(path);
+    found->second->used_at_s = mark_as_used(path);
   } else {
     remove(key);
   }
   return bytes;
 }
 
-void RenditionCache::store(const Key& key, BytesView bytes) {
+void RenditionCache::store(const Key& key, BytesView bytes, bool is_unasked) {
   const std::lock_guard lock(mutex_);
   load_once();
   const auto size = in_whole_blocks(CacheChecksum::size + bytes.size());
-  if (size > bytes_max_ || !make_folder(folder_)) {
+  if (size > bytes_max_ || !make_folder(folder_) || (is_unasked && !can_spare(size))) {
     return;
   }
   remove(key);
+  const auto limit = room();
+  shrink_to(limit - std::min(limit, size));
+  const auto path = folder_ / to_text(key);
+  if (size > limit || !write_cache_entry(path, bytes)) {
+    remove(key);
+  } else if (is_unasked) {
+    const Entry entry{key, size, mark_as_used(path, unasked_age)};
+    add(entry, std::ranges::find_if(
+                   by_use_, [&](const Entry& each) { return each.used_at_s >= entry.used_at_s; }));
+  } else {
+    add({key, size, mark_as_used(path)}, by_use_.end());
+  }
+}
+
+bool RenditionCache::wants_unasked(const Key& key) {
+  const std::lock_guard lock(mutex_);
+  load_once();
+  return bytes_max_ != 0 && !entries_.contains(key) && make_folder(folder_) &&
+         can_spare(usual_tile_bytes);
+}
+
+/// The bytes that all entries may take, which a nearly full disk lowers.
+std::uint64_t RenditionCache::room() const {
   std::error_code unknown;
   const auto available = fs::space(folder_, unknown).available;
   const std::uint64_t usable = unknown ? 0 : bytes_ + available;
-  const auto room = std::min(bytes_max_, usable - std::min(usable, cache_free_bytes_min));
-  shrink_to(room - std::min(room, size));
-  const auto path = folder_ / to_text(key);
-  if (size <= room && write_cache_entry(path, bytes)) {
-    mark_as_used(path);
-    add({key, size});
-  } else {
-    remove(key);
+  return std::min(bytes_max_, usable - std::min(usable, cache_free_bytes_min));
+}
+
+bool RenditionCache::can_spare(std::uint64_t bytes) const {
+  const auto limit = room();
+  const auto spare_before = time_ago(spare_age);
+  auto needed = bytes_ + bytes;
+  for (const auto& entry : by_use_) {
+    if (needed <= limit || entry.used_at_s >= spare_before) {
+      break;
+    }
+    needed -= entry.bytes;
   }
+  return needed <= limit;
 }
 
 void RenditionCache::load_once() {
@@ -111,17 +150,18 @@ void RenditionCache::load_once() {
     if (key && to_text(*key) == name && ::lstat(file->path().c_str(), &status) == 0 &&
         S_ISREG(status.st_mode)) {
       by_time.emplace(std::pair{status.st_mtim.tv_sec, status.st_mtim.tv_nsec},
-                      Entry{*key, in_whole_blocks(static_cast<std::uint64_t>(status.st_size))});
+                      Entry{*key, in_whole_blocks(static_cast<std::uint64_t>(status.st_size)),
+                            status.st_mtim.tv_sec});
     }
   }
   for (const auto& [used_at, entry] : by_time) {
-    add(entry);
+    add(entry, by_use_.end());
   }
   shrink_to(bytes_max_);
 }
 
-void RenditionCache::add(const Entry& entry) {
-  entries_[entry.key] = by_use_.insert(by_use_.end(), entry);
+void RenditionCache::add(const Entry& entry, std::list<Entry>::iterator before) {
+  entries_[entry.key] = by_use_.insert(before, entry);
   bytes_ += entry.bytes;
 }
 

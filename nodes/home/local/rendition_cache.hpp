@@ -4,6 +4,7 @@
 #include "messages/base/types.hpp"
 
 #include <cstdint>
+#include <ctime>
 #include <filesystem>
 #include <list>
 #include <map>
@@ -26,16 +27,23 @@ class RenditionCache {
   RenditionCache(std::filesystem::path folder, std::uint64_t bytes_max);
 
   [[nodiscard]] std::optional<Bytes> find(const Key& key);
-  void store(const Key& key, BytesView bytes);
+  /// An entry that `is_unasked` evicts nothing that was used in the last 30 days. Until it is used
+  /// itself, it is evicted before all of those.
+  void store(const Key& key, BytesView bytes, bool is_unasked = false);
+  /// Whether `key` is missing, and an unasked tile would fit. This counts as no use.
+  [[nodiscard]] bool wants_unasked(const Key& key);
 
  private:
   struct Entry {
     Key key;
     std::uint64_t bytes = 0;
+    std::time_t used_at_s = 0;
   };
 
   void load_once();
-  void add(const Entry& entry);
+  [[nodiscard]] std::uint64_t room() const;
+  [[nodiscard]] bool can_spare(std::uint64_t bytes) const;
+  void add(const Entry& entry, std::list<Entry>::iterator before);
   void remove(Key key);
   void shrink_to(std::uint64_t bytes);
 

@@ -51,6 +51,8 @@ struct ContentOrder {
   /// Called at most once on any thread, possibly after the order was dropped: use a `Mailbox`.
   std::function<void(Result<OpenedContent>)> done;
   mutable std::shared_ptr<void> job = {};  ///< Work in progress that is to end with the order.
+  /// It only fills the cache, and fails if that has its tile or has no room to spare.
+  bool is_unasked = false;
 };
 
 /// Whoever works on an order holds it weakly, and gives up when its owner has dropped it.

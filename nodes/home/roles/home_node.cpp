@@ -22,6 +22,7 @@
 #include "nodes/home/local/local_source.hpp"
 #include "nodes/home/local/object_reader.hpp"
 #include "nodes/home/local/stream_server.hpp"
+#include "nodes/home/local/tile_preparer.hpp"
 #include "nodes/home/roles/api_login.hpp"
 #include "nodes/home/roles/direct_port.hpp"
 #include "nodes/home/roles/home_account.hpp"
@@ -206,7 +207,9 @@ class HomeNode::Impl {
         [this](home::HomeExternal input) { input_.post(std::move(input)); }});
     auto scan = scanner_options(options_);
     scan.lookup = outside_->film_lookup();
+    tiles_.emplace(streams_->content());
     scanner_.emplace(std::move(scan), [this](home::ScanInput found) {
+      tiles_->take(found);
       input_.post(std::move(found));
       report_scan();
     });
@@ -439,6 +442,7 @@ class HomeNode::Impl {
   std::optional<home::LocalSource> source_;
   std::optional<home::ObjectReader> objects_;
   std::optional<HomeOutside> outside_;
+  std::optional<home::TilePreparer> tiles_;
   std::optional<home::Scanner> scanner_;
   std::unique_ptr<LanServices> lan_;
   std::unique_ptr<HomeScreens> screens_ = std::make_unique<HomeScreens>();

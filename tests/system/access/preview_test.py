@@ -44,6 +44,15 @@ class LinkPreviewTest(HomeTest):
     def test_the_owner_gets_the_whole_picture_if_the_preview_has_another_shape(self) -> None:
         self.assertEqual(self.own_colour(self.start((320, 232)), 320), "red")
 
+    def test_the_tile_that_is_prepared_after_a_scan_is_the_one_that_the_app_asks_for(self) -> None:
+        def cached() -> list[pathlib.Path]:
+            return list((self.pc.data / "cache").glob("*"))
+
+        photo = self.start((320, 240))
+        prepared = wait_for("the tile", cached)
+        self.assertEqual(self.own_colour(photo, 320), "blue")
+        self.assertEqual(cached(), prepared)
+
     def test_an_opened_photo_is_the_whole_picture(self) -> None:
         self.assertEqual(self.own_colour(self.start((480, 360)), 400), "red")
 

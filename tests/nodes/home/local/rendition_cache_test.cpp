@@ -5,6 +5,7 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <chrono>
 #include <filesystem>
 #include <fstream>
 #include <optional>
@@ -80,6 +81,38 @@ TEST_F(RenditionCacheTest, EvictsNothingForAnEntryThatCannotFit) {
   cache.store(key(2), Bytes(block));
   EXPECT_TRUE(cache.find(key(1)));
   EXPECT_FALSE(cache.find(key(2)));
+}
+
+TEST_F(RenditionCacheTest, AnUnaskedEntryEvictsNothingThatWasUsedInTheLast30Days) {
+  for (const int days : {40, 29}) {
+    const auto number = static_cast<std::uint8_t>(days);
+    RenditionCache(folder(), 2 * block).store(key(number), picture(number));
+    std::filesystem::last_write_time(
+        folder() / to_text(key(number)),
+        std::filesystem::file_time_type::clock::now() - std::chrono::days(days));
+  }
+  RenditionCache cache(folder(), 2 * block);
+  cache.store(key(1), picture(1), /*is_unasked=*/true);
+  cache.store(key(2), picture(2), /*is_unasked=*/true);
+  EXPECT_FALSE(cache.find(key(40)));
+  EXPECT_TRUE(cache.find(key(29)));
+  EXPECT_TRUE(cache.find(key(1)));
+  EXPECT_FALSE(cache.find(key(2)));
+}
+
+TEST_F(RenditionCacheTest, AnUnaskedEntryIsEvictedBeforeUsedOnesAlsoAfterARestart) {
+  for (const bool restarts : {false, true}) {
+    std::filesystem::remove_all(folder());
+    std::optional<RenditionCache> cache(std::in_place, folder(), 2 * block);
+    cache->store(key(1), picture(1));
+    cache->store(key(2), picture(2), /*is_unasked=*/true);
+    if (restarts) {
+      cache.emplace(folder(), 2 * block);
+    }
+    cache->store(key(3), picture(3));
+    EXPECT_TRUE(cache->find(key(1)));
+    EXPECT_FALSE(cache->find(key(2)));
+  }
 }
 
 }  // namespace
