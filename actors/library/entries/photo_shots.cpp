@@ -100,34 +100,30 @@ auto showing_rank(const CatalogueStore& store, const StoredEntry& photo) {
 
 }  // namespace
 
-const PhotoShots::Names& PhotoShots::names_in(const ItemId& folder) {
-  const auto [known, is_new] = folders_.try_emplace(folder);
-  auto& names = known->second;
-  if (!is_new) {
-    return names;
-  }
+ShotNames shot_names_of(const CatalogueStore& store, const std::vector<Slot>& files) {
+  ShotNames names;
   bool are_all_plain = true;
-  for (const auto slot : store_.children(folder)) {
-    if (store_.at(slot).kind == ItemKind::image) {
-      const auto name = shot_name_of(store_, store_.at(slot));
+  for (const auto slot : files) {
+    if (store.at(slot).kind == ItemKind::image) {
+      const auto name = shot_name_of(store, store.at(slot));
       names.emplace_back(std::hash<std::string>()(name.shot), slot);
       are_all_plain = are_all_plain && name.form == ShotForm::plain;
     }
   }
   if (are_all_plain) {
-    names = Names();
+    return {};
   }
   std::ranges::sort(names);
   return names;
 }
 
-std::vector<Slot> PhotoShots::others(const StoredEntry& photo) {
+std::vector<Slot> others_of_shot(const CatalogueStore& store, const StoredEntry& photo,
+                                 const ShotNames& names) {
   std::vector<Slot> found;
-  if (photo.kind != ItemKind::image || names_in(photo.parent).empty()) {
+  if (names.empty()) {
     return found;
   }
-  const auto own = shot_name_of(store_, photo);
-  const auto& names = names_in(photo.parent);
+  const auto own = shot_name_of(store, photo);
   const auto wanted = std::hash<std::string>()(own.shot);
   const std::span namesakes(std::ranges::lower_bound(names, std::pair(wanted, Slot{0})),
                             std::ranges::upper_bound(names, std::pair(wanted, no_slot)));
@@ -136,24 +132,39 @@ std::vector<Slot> PhotoShots::others(const StoredEntry& photo) {
     return found;
   }
   for (const auto& [hash, slot] : namesakes) {
-    const auto& other = store_.at(slot);
-    const auto name = shot_name_of(store_, other);
+    const auto& other = store.at(slot);
+    const auto name = shot_name_of(store, other);
     const bool are_both_plain = own.form == ShotForm::plain && name.form == ShotForm::plain;
     if (other.id != photo.id && name.shot == own.shot && !are_both_plain &&
         is_same_moment(photo, other)) {
       found.push_back(slot);
     }
   }
-  std::ranges::sort(found, {}, [this](Slot slot) { return showing_rank(store_, store_.at(slot)); });
+  std::ranges::sort(found, {}, [&store](Slot slot) { return showing_rank(store, store.at(slot)); });
   return found;
 }
 
-Slot PhotoShots::shown_for(const StoredEntry& photo) {
-  const auto found = others(photo);
-  return !found.empty() &&
-                 showing_rank(store_, store_.at(found.front())) < showing_rank(store_, photo)
-             ? found.front()
+Slot shown_of_shot(const CatalogueStore& store, const StoredEntry& photo,
+                   const std::vector<Slot>& others) {
+  return !others.empty() &&
+                 showing_rank(store, store.at(others.front())) < showing_rank(store, photo)
+             ? others.front()
              : no_slot;
+}
+
+std::vector<Slot> PhotoShots::others(const StoredEntry& photo) {
+  if (photo.kind != ItemKind::image) {
+    return {};
+  }
+  const auto [known, is_new] = folders_.try_emplace(photo.parent);
+  if (is_new) {
+    known->second = shot_names_of(store_, store_.children(photo.parent));
+  }
+  return others_of_shot(store_, photo, known->second);
+}
+
+Slot PhotoShots::shown_for(const StoredEntry& photo) {
+  return shown_of_shot(store_, photo, others(photo));
 }
 
 }  // namespace hearth::home

@@ -169,6 +169,19 @@ FolderFacts::Facts& FolderFacts::of(const CatalogueStore& store, const LibrarySc
   return facts;
 }
 
+const ShotNames& FolderFacts::shot_names(const CatalogueStore& store, const LibraryScope& scope,
+                                         const ItemId& folder) {
+  auto& names = of(store, scope, folder).shot_names;
+  if (!names) {
+    auto files = store.children(store.parent_within(folder));
+    // A change outside the scope would not end this cache.
+    std::erase_if(files, [&](Slot slot) { return !store.is_in(scope, slot); });
+    names = std::make_unique<ShotNames>(shot_names_of(store, files));
+    names->shrink_to_fit();
+  }
+  return *names;
+}
+
 Slot FolderFacts::picture(const CatalogueStore& store, const LibraryScope& scope,
                           const ItemId& folder, unsigned depth) {
   const auto& facts = of(store, scope, folder);

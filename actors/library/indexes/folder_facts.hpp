@@ -1,11 +1,13 @@
 #pragma once
 
 #include "actors/library/entries/catalogue_store.hpp"
+#include "actors/library/entries/photo_shots.hpp"
 #include "actors/library/entries/slot_sets.hpp"
 #include "actors/library/entries/work_budget.hpp"
 #include "actors/library/works/split_images.hpp"
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <set>
 #include <string>
@@ -18,7 +20,7 @@ namespace hearth::home {
 /// What a folder's files are sorted by. A paging cursor holds the letter.
 enum class FolderOrder : char { name = 'n', track = 't', time = 'd' };
 
-/// FolderFacts caches each folder's child count, picture and order, for one `LibraryScope`.
+/// FolderFacts caches each folder's child count, picture, order and shots, for one `LibraryScope`.
 class FolderFacts {
  public:
   struct Portraits {
@@ -54,6 +56,8 @@ class FolderFacts {
   /// by number, unless one occurs twice on a disc, or the albums average fewer than two (a mix).
   [[nodiscard]] FolderOrder order(const CatalogueStore& store, const LibraryScope& scope,
                                   const ItemId& folder);
+  [[nodiscard]] const ShotNames& shot_names(const CatalogueStore& store, const LibraryScope& scope,
+                                            const ItemId& folder);
 
  private:
   struct Facts {
@@ -62,6 +66,7 @@ class FolderFacts {
     Portraits portraits;
     std::vector<Slot> first_subfolders;
     std::optional<FolderOrder> order;
+    std::unique_ptr<ShotNames> shot_names;  ///< Null until one of its photos is described.
   };
 
   Facts& of(const CatalogueStore& store, const LibraryScope& scope, const ItemId& folder);

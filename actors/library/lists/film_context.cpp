@@ -3,6 +3,7 @@
 #include "actors/library/entries/film_files.hpp"
 #include "actors/library/entries/kept_pictures.hpp"
 #include "actors/library/entries/motion_photos.hpp"
+#include "actors/library/entries/photo_shots.hpp"
 #include "actors/library/entries/scan_scope.hpp"
 #include "actors/library/lists/film_filter.hpp"
 #include "actors/library/lists/library_lists.hpp"
@@ -77,7 +78,7 @@ void FilmDescriber::describe_film(Slot slot, Item& item) const {
   context.backdrop = seen_id(find_image(store, film, store.text(film.directory), names));
 }
 
-void FilmDescriber::describe_photo(Slot slot, Item& item) {
+void FilmDescriber::describe_photo(Slot slot, Item& item) const {
   const auto& store = items_.store();
   const auto& photo = store.at(slot);
   auto& context = item.context.film;
@@ -86,9 +87,11 @@ void FilmDescriber::describe_photo(Slot slot, Item& item) {
     return inside.is_zero() ? seen_id(motion_of(store, still)) : inside;
   };
   context.motion = motion_id(photo);
-  context.shot = seen_id(shots_.shown_for(photo));
-  // Other files of the same photo (such as RAW) lie in its folder, so they need no access check.
-  for (const auto other : shots_.others(photo)) {
+  const auto others = others_of_shot(
+      store, photo,
+      items_.index().folders().shot_names(store, items_.view().scope(), photo.parent));
+  context.shot = seen_id(shown_of_shot(store, photo, others));
+  for (const auto other : others) {
     context.other_files.push_back(store.at(other).id);
     if (auto& heart = item.context.marks.favourite_at_ms; heart == 0 && context.shot.is_zero()) {
       heart = items_.marks({Ref::Table::entries, other}).favourite_at_ms;

@@ -1,6 +1,5 @@
 #pragma once
 
-#include "actors/library/entries/photo_shots.hpp"
 #include "actors/library/lists/library_items.hpp"
 
 #include <map>
@@ -11,7 +10,7 @@ namespace hearth::home {
 /// on other files or on the user, such as posters, the next episode and watch progress.
 class FilmDescriber {
  public:
-  explicit FilmDescriber(const LibraryItems& items) : items_(items), shots_(items.store()) {}
+  explicit FilmDescriber(const LibraryItems& items) : items_(items) {}
 
   void describe(Ref ref, Item& item);
   /// Whether `item` is an episode, poster or backdrop of `root`, a series (any season) or season.
@@ -24,7 +23,7 @@ class FilmDescriber {
   };
 
   void describe_film(Slot slot, Item& item) const;
-  void describe_photo(Slot slot, Item& item);
+  void describe_photo(Slot slot, Item& item) const;
   void describe_episode(Slot slot, Item& item);
   void describe_group(Slot slot, Item& item);
   const Pictures& pictures_of(Slot group);
@@ -32,7 +31,6 @@ class FilmDescriber {
   [[nodiscard]] ItemId seen_id(Slot file) const;
 
   const LibraryItems& items_;
-  PhotoShots shots_;
   std::map<Slot, Pictures> pictures_;  ///< Cached by the index of a series or season.
 };
 
