@@ -54,7 +54,7 @@ hearth_test(library
     actors/library/personal/personal_log_test.cpp actors/library/personal/personal_taste_test.cpp
     actors/library/personal/personal_views_test.cpp
     actors/library/views/catalogue_index_test.cpp actors/library/views/library_views_test.cpp
-    actors/library/views/search_rank_test.cpp
+    actors/library/views/search_rank_test.cpp actors/library/views/smart_amending_test.cpp
   LINKS hearth::machines)
 
 hearth_test(avatars IN actors SOURCES actors/directory/avatar_test.cpp LINKS hearth::machines)

@@ -278,6 +278,7 @@ void CatalogueIndex::load(const CatalogueMachine& machine, ImageStream& image) {
 }
 
 void CatalogueIndex::forget_personal(const AccountId& account) {
+  state_->whole.lists().smart->forget_marks(account);
   state_->for_each_scope([prefix = to_text(account)](ScopeIndex& index) {
     auto& lists = index.lists();
     for (auto* cache : {&lists.marked, &lists.with_missing, &lists.containers, &lists.searches}) {
@@ -287,6 +288,7 @@ void CatalogueIndex::forget_personal(const AccountId& account) {
 }
 
 void CatalogueIndex::touch_personal(const LibraryView& view, const std::vector<ItemId>& ids) {
+  state_->whole.lists().smart->touch_marks(view.account(), ids);
   state_->for_each_scope([&, prefix = to_text(view.account())](ScopeIndex& index) {
     index.touch_marks(view.store(), *view.known(), prefix, ids);
   });

@@ -449,7 +449,9 @@ OpenList open_list(const LibraryItems& items, const ListChoice& choice) {
   OpenList list;
   if (!is_root && !items.is_folder(container)) {
     list.source = collection_source(items, choice);
-    if (is_personal(container)) {
+    // The name of a smart playlist's list changes with its songs, so a play need not end it.
+    if (is_personal(container) &&
+        (container.table() != Ref::Table::playlists || items.playlist(container).rules.empty())) {
       list.name = to_text(view.account()) +
                   std::to_string(static_cast<int>(missing_in(items, choice))) +
                   (view.is_narrowed() ? " narrowed " : " ");

@@ -7,6 +7,7 @@
 #include <chrono>
 #include <functional>
 #include <iterator>
+#include <set>
 
 namespace hearth::home {
 
@@ -18,6 +19,8 @@ constexpr std::size_t smart_depth_max = 32;
 /// changes files faster than the playlist can be evaluated again.
 constexpr Millis smart_grace{2000};
 constexpr Slot smart_small_library = 2000;
+/// Each list remembers this many songs whose marks have changed, which is an evening's plays.
+constexpr std::size_t smart_touched_max = 256;
 
 /// Returns a hash that changes with any account's playlists, favourites, ratings and play counts.
 std::uint64_t revision_of_accounts(const LibraryView& view) {
@@ -111,10 +114,24 @@ struct SmartLists::List {
                                 std::uint64_t revision) const {
     const bool is_in_grace = reader.store().slot_count() > smart_small_library &&
                              (pass || (done_at && reader.now() < *done_at + smart_grace));
-    return query.rules == asked.rules && (library_revision == revision || is_in_grace) &&
-           (!rules.is_personal || personal_revision == revision_read_by(reader, query)) &&
-           (!rules.is_timed || is_same_hour(began_at, reader.now())) &&
-           scope == reader.scope_of(query.author());
+    return answers(reader, asked) && (library_revision == revision || is_in_grace) &&
+           (!rules.is_personal || personal_revision == revision_read_by(reader, query));
+  }
+
+  [[nodiscard]] bool answers(const LibraryView& reader, const SmartQuery& asked) const {
+    return query.rules == asked.rules && scope == reader.scope_of(query.author()) &&
+           (!rules.is_timed || is_same_hour(began_at, reader.now()));
+  }
+
+  /// Starts from the result of `outdated`, if only the marks of some songs have changed since.
+  void succeed(const LibraryView& reader, const List& outdated) {
+    if (outdated.result && outdated.touched && !query.rules.empty() &&
+        SmartPass::can_amend(rules) && outdated.library_revision == library_revision &&
+        outdated.answers(reader, query)) {
+      began_at = outdated.began_at;
+      former = outdated.result;
+      touched = outdated.touched;
+    }
   }
 
   [[nodiscard]] const std::string& problem() const {
@@ -137,7 +154,32 @@ struct SmartLists::List {
   std::unique_ptr<SmartPass> pass;
   std::optional<SmartResult> result;
   std::optional<WallTime> done_at;
+  std::optional<SmartResult> former;  ///< The result that `advance` tries to amend.
+  /// The items whose marks have changed since `former`, or else since the pass began. Unset if they
+  /// are too many, or not known.
+  std::optional<std::set<ItemId>> touched = std::set<ItemId>();
 };
+
+void SmartLists::touch_marks(const AccountId& account, const std::vector<ItemId>& ids) {
+  for (const auto& [key, list] : lists_) {
+    if (key.second != account || !list->rules.is_personal || !list->touched) {
+      continue;
+    }
+    if (list->touched->size() + ids.size() > smart_touched_max) {
+      list->touched.reset();
+    } else {
+      list->touched->insert(ids.begin(), ids.end());
+    }
+  }
+}
+
+void SmartLists::forget_marks(const AccountId& account) {
+  for (const auto& [key, list] : lists_) {
+    if (key.second == account) {
+      list->touched.reset();
+    }
+  }
+}
 
 std::shared_ptr<SmartLists::List> SmartLists::current(const LibraryView& reader,
                                                       const SmartQuery& query,
@@ -151,7 +193,11 @@ std::shared_ptr<SmartLists::List> SmartLists::current(const LibraryView& reader,
   }
   auto& list = lists_[{query.id, query.account}];
   if (!list || !list->is_current(reader, query, library_revision_)) {
-    list = std::make_shared<List>(reader, query, library_revision_);
+    const auto outdated =
+        std::exchange(list, std::make_shared<List>(reader, query, library_revision_));
+    if (outdated) {
+      list->succeed(reader, *outdated);
+    }
   }
   if (!list->rules.references.empty() && !(list->links && list->links->is_current(reader))) {
     auto links = resolve(reader, *list, path);
@@ -265,8 +311,15 @@ bool SmartLists::advance(const LibraryView& reader, List& list, WorkBudget& budg
         std::make_unique<SmartPass>(list.rules, list.query.id, list.began_at, store.slot_count(),
                                     std::bind_front(&List::is_named, &list));
   }
-  list.result = list.pass ? list.pass->advance(author, budget)
-                          : result_of_entries(author, list.query, budget);
+  if (auto former = std::exchange(list.former, {});
+      former && list.touched && list.library_revision == library_revision_) {
+    list.result = list.pass->amend(author, std::move(*former), *list.touched, budget);
+    list.touched.emplace();
+  }
+  if (!list.result) {
+    list.result = list.pass ? list.pass->advance(author, budget)
+                            : result_of_entries(author, list.query, budget);
+  }
   if (list.result) {
     list.pass.reset();
     list.done_at = reader.now();

@@ -33,6 +33,10 @@ class SmartLists {
   }
 
   void touch(const std::vector<Slot>& changed) { library_revision_ += changed.size(); }
+  /// One of these two follows each change of an account's data. After the first, which says that
+  /// only `ids` have other marks, most results are amended instead of being evaluated again.
+  void touch_marks(const AccountId& account, const std::vector<ItemId>& ids);
+  void forget_marks(const AccountId& account);
 
   /// Evaluates `query` for the caller `reader` within `budget`, and returns whether it is done.
   bool advance(const LibraryView& reader, const SmartQuery& query, WorkBudget& budget);

@@ -15,6 +15,15 @@ namespace hearth::home {
 
 namespace {
 
+/// So many songs can leave a full playlist before the library has to be read again.
+constexpr std::size_t smart_spare_songs = 64;
+
+ListSource all_songs(const IndexedView& items) {
+  const auto& store = items.store();
+  return items.index().entries(
+      store, [&store](Slot slot) { return store.at(slot).kind == ItemKind::audio; });
+}
+
 /// SQL's LIKE: "%" stands for any text, and "_" for one character.
 bool is_like_pattern(std::string_view text, std::string_view pattern) {
   std::size_t at = 0;
@@ -64,26 +73,21 @@ SmartPass::SmartPass(const SmartRules& rules, const ItemId& playlist, WallTime n
       is_named_(std::move(is_named)),
       now_ms_(static_cast<double>(now.time_since_epoch().count())),
       seed_(id_hash(playlist.view()) ^ seed_of_day(now)),
-      kept_max_(rules.offset +
+      kept_max_(rules.offset + smart_spare_songs +
                 (share_of(0) == SIZE_MAX ? playlist_items_max : share_of(slot_count))),
       folded_(rules.fields.size()) {}
 
 std::optional<SmartResult> SmartPass::advance(const IndexedView& items, WorkBudget& budget) {
   const auto& store = items.store();
-  const auto source = items.index().entries(
-      store, [&store](Slot slot) { return store.at(slot).kind == ItemKind::audio; });
+  const auto source = all_songs(items);
   result_.members.resize(store.slot_count());
   result_.unasked_books.resize(store.slot_count());
   for (; !has_read_all_ && next_ < store.slot_count() && budget.has_room(); ++next_) {
     budget.spend(1 + rules_.fields.size() + rules_.conditions / 16);
     if (const SmartSong song{items, next_, rules_.defaults, seed_, groups_};
-        source.contains({Ref::Table::entries, next_}) && passes(rules_.root, song)) {
+        admits(song, source, result_)) {
       budget.spend(1 + 2 * rules_.sort.size());
-      if (!store.at(next_).is_audiobook || asks_for_book(rules_.root, song)) {
-        offer(song, source);
-      } else {
-        result_.unasked_books[next_] = share_of(0) == SIZE_MAX;
-      }
+      offer(song, source);
     }
   }
   has_read_all_ = has_read_all_ || next_ >= store.slot_count();
@@ -94,7 +98,67 @@ std::optional<SmartResult> SmartPass::advance(const IndexedView& items, WorkBudg
     return std::nullopt;
   }
   std::ranges::reverse(result_.songs);
+  std::ranges::reverse(result_.spare);
+  result_.has_more = matches_ > kept_max_;
   return std::move(result_);
+}
+
+bool SmartPass::can_amend(const SmartRules& rules) {
+  return rules.is_personal && !rules.reads_groups && rules.references.empty() &&
+         rules.offset == 0 && rules.limit_percent == 0 && rules.limit <= playlist_items_max;
+}
+
+std::optional<SmartResult> SmartPass::amend(const IndexedView& items, SmartResult result,
+                                            const std::set<ItemId>& touched, WorkBudget& budget) {
+  const auto& store = items.store();
+  const auto source = all_songs(items);
+  const auto song_at = [&](Slot slot) {
+    return SmartSong{items, slot, rules_.defaults, seed_, groups_};
+  };
+  const auto key_of = [&](const ItemId& id) {
+    const auto slot = store.find(id);
+    return leading_key(song_at(slot)) + source.key({Ref::Table::entries, slot});
+  };
+  auto& songs = result.songs;
+  songs.insert(songs.end(), result.spare.begin(), result.spare.end());
+  std::erase_if(songs, [&touched](const ItemId& id) { return touched.contains(id); });
+  constexpr std::size_t insertion_units = 32;
+  budget.spend(songs.size() / 64 + touched.size() * insertion_units);
+  for (const auto& id : touched) {
+    if (const auto slot = store.find(id);
+        slot != no_slot && admits(song_at(slot), source, result)) {
+      const auto place = std::ranges::lower_bound(songs, key_of(id), {}, key_of);
+      // Behind the last song that is known, unknown ones may come first.
+      if (place != songs.end() || !result.has_more) {
+        songs.insert(place, id);
+      }
+    }
+  }
+  const auto listed = kept_max_ - smart_spare_songs;
+  if (songs.size() < listed && result.has_more) {
+    return std::nullopt;
+  }
+  for (std::size_t place = 0; rules_.limit != 0 && place < songs.size(); ++place) {
+    result.members[store.find(songs[place])] = place < listed;
+  }
+  result.has_more = result.has_more || songs.size() > kept_max_;
+  songs.resize(std::min(songs.size(), kept_max_));
+  const auto end = songs.begin() + static_cast<std::ptrdiff_t>(std::min(songs.size(), listed));
+  result.spare.assign(end, songs.end());
+  songs = std::vector(songs.begin(), end);  // A copy has no unused capacity.
+  return result;
+}
+
+bool SmartPass::admits(const SmartSong& song, const ListSource& source, SmartResult& result) {
+  const bool is_match =
+      source.contains({Ref::Table::entries, song.slot}) && passes(rules_.root, song);
+  const bool is_asked = is_match && (!song.items.store().at(song.slot).is_audiobook ||
+                                     asks_for_book(rules_.root, song));
+  // If the playlist has a size limit, membership is decided after sorting.
+  const bool is_unlimited = share_of(0) == SIZE_MAX;
+  result.members[song.slot] = is_unlimited && is_asked;
+  result.unasked_books[song.slot] = is_unlimited && is_match && !is_asked;
+  return is_asked;
 }
 
 bool SmartPass::passes(const SmartRule& rule, const SmartSong& song) {
@@ -191,11 +255,7 @@ const std::vector<std::string>& SmartPass::folded(std::size_t field, const Smart
   return last.values;
 }
 
-/// Adds a matching song to the heap `first_`, which keeps the lowest sort keys. Paths break ties.
-void SmartPass::offer(const SmartSong& song, const ListSource& source) {
-  ++matches_;
-  // If the playlist has a size limit, membership is decided after sorting.
-  result_.members[song.slot] = share_of(0) == SIZE_MAX;
+std::string SmartPass::leading_key(const SmartSong& song) const {
   std::string key;
   for (const auto& [field, is_descending] : rules_.sort) {
     auto bytes = song.key(field);
@@ -204,6 +264,13 @@ void SmartPass::offer(const SmartSong& song, const ListSource& source) {
     }
     key += bytes;
   }
+  return key;
+}
+
+/// Adds a matching song to the heap `first_`, which keeps the lowest sort keys. Paths break ties.
+void SmartPass::offer(const SmartSong& song, const ListSource& source) {
+  ++matches_;
+  const auto key = leading_key(song);
   if (first_.size() == kept_max_ && key > first_.front().key) {
     return;
   }
@@ -232,6 +299,8 @@ void SmartPass::take_last() {
   result_.members[first_.back().slot] = is_member;
   if (is_member && place - rules_.offset < playlist_items_max) {
     result_.songs.push_back(first_.back().id);
+  } else if (can_amend(rules_)) {
+    result_.spare.push_back(first_.back().id);
   }
   first_.pop_back();
 }

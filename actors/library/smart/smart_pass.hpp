@@ -11,6 +11,7 @@
 #include <functional>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -20,6 +21,9 @@ struct SmartResult {
   std::vector<ItemId> songs;  ///< The first `playlist_items_max` songs, in order.
   std::vector<bool> members;  ///< By catalogue index: is the song in the playlist? Not truncated.
   std::vector<bool> unasked_books = {};  ///< Likewise: left out only because it is an audiobook.
+  /// The matches that follow `songs`, and move up when `amend` takes a song out.
+  std::vector<ItemId> spare = {};
+  bool has_more = false;  ///< Further matches follow `spare`.
 
   [[nodiscard]] bool has(Slot slot, bool with_unasked_books) const {
     return (slot < members.size() && members[slot]) ||
@@ -39,6 +43,14 @@ class SmartPass {
 
   /// Works within `budget` on `items`, the author's library. Only the last step returns the result.
   [[nodiscard]] std::optional<SmartResult> advance(const IndexedView& items, WorkBudget& budget);
+
+  /// Whether the marks of one song can change nothing but that song's place in the result.
+  [[nodiscard]] static bool can_amend(const SmartRules& rules);
+  /// Returns what `advance` would, given the result from before the marks of `touched` changed.
+  /// Returns nothing if too few spare songs are left. Call it only before `advance`.
+  [[nodiscard]] std::optional<SmartResult> amend(const IndexedView& items, SmartResult result,
+                                                 const std::set<ItemId>& touched,
+                                                 WorkBudget& budget);
 
  private:
   /// Caches a text field of the previous song with case and accents removed (folded). Folding is
@@ -60,6 +72,9 @@ class SmartPass {
   [[nodiscard]] bool asks_for_book(const SmartRule& rule, const SmartSong& book);
   [[nodiscard]] bool passes_number(const SmartRule& rule, const SmartSong& song) const;
   [[nodiscard]] const std::vector<std::string>& folded(std::size_t field, const SmartSong& song);
+  /// Whether the song matches. It notes in `result` what holds whatever the song's place is.
+  [[nodiscard]] bool admits(const SmartSong& song, const ListSource& source, SmartResult& result);
+  [[nodiscard]] std::string leading_key(const SmartSong& song) const;
   void offer(const SmartSong& song, const ListSource& source);
   [[nodiscard]] std::size_t share_of(std::size_t matches) const;
   void take_last();
