@@ -103,6 +103,40 @@ Result<Candidates> candidates_in(const Result<Json>& page) {
   return page ? Result<Candidates>(list_at(page.value(), "items").get<Candidates>()) : page.error();
 }
 
+/// The children of `folder` that may be called `name`. A large folder is searched for them. It is
+/// listed only if that finds none, or a film, because a search hides other versions and parts.
+Result<Candidates> children_for(const ApiClient& api, const std::string& home,
+                                const std::string& folder, const std::string& name,
+                                bool folders_only) {
+  const auto path = "/homes/" + home;
+  const auto parent = folder.empty() ? "" : "parent=" + folder;
+  const auto wanted = [folders_only](Result<Candidates> children) {
+    if (children && folders_only) {
+      std::erase_if(children.value(), [](const Json& each) { return kind_word(each) != "folder"; });
+    }
+    return children;
+  };
+  HEARTH_TRY_VALUE(first, api.get(path + "/items?" + parent));
+  const auto listed = list_at(first, "items");
+  if (listed.empty() || text_at(first, "next").empty()) {
+    return wanted(candidates_in(first));
+  }
+  const auto page =
+      api.get(fmt::format("{}/search?limit=500&q={}&{}", path, percent_encoded(name), parent));
+  if (auto found = wanted(candidates_in(page)); found && text_at(page.value(), "next").empty()) {
+    std::erase_if(found.value(), [&listed](const Json& each) {
+      return text_at(each, "parent") != text_at(listed.front(), "parent");
+    });
+    const auto is_card = [](const Json& each) {
+      return each.contains("versions") || each.contains("parts");
+    };
+    if (!with_title(found.value(), name).empty() && std::ranges::none_of(found.value(), is_card)) {
+      return found;
+    }
+  }
+  return wanted(candidates_in(all_pages(api, path + "/items", parent)));
+}
+
 /// It browses step by step, because a guest may not look up paths.
 Result<Candidates> at_path(const ApiClient& api, const TypedPlace& place, bool folders_only) {
   Candidates found;
@@ -111,15 +145,10 @@ Result<Candidates> at_path(const ApiClient& api, const TypedPlace& place, bool f
     if (step.empty()) {
       continue;
     }
-    const auto parent = found.empty() ? "" : "parent=" + text_at(found.front(), "id");
-    auto children = candidates_in(all_pages(api, "/homes/" + place.home + "/items", parent));
-    if (!children) {
-      return children;
-    }
-    if (folders_only || !steps.eof()) {
-      std::erase_if(children.value(), [](const Json& each) { return kind_word(each) != "folder"; });
-    }
-    found = with_title(children.value(), step);
+    const auto folder = found.empty() ? "" : text_at(found.front(), "id");
+    HEARTH_TRY_VALUE(children,
+                     children_for(api, place.home, folder, step, folders_only || !steps.eof()));
+    found = with_title(children, step);
     if (found.size() != 1) {
       break;
     }
@@ -308,6 +337,13 @@ Result<LocatedItem> locate_item_to_link(const ApiClient& api, const std::string&
   const auto& place = split.value();
   if (place.rest.empty() || ItemId::parse(place.rest)) {
     return LocatedItem{place.home, place.rest};
+  }
+  // A path that names one item needs no search of the whole library.
+  if (place.rest.find('/') != std::string::npos) {
+    HEARTH_TRY_VALUE(at_that_path, at_path(api, place, false));
+    if (at_that_path.size() == 1) {
+      return only_candidate(place, at_that_path);
+    }
   }
   auto matches = search_words(api, place);
   if (!matches) {
