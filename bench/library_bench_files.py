@@ -37,12 +37,12 @@ TEMPLATES = {
 Tags = dict[str, str]
 
 
-def albums(artists: int) -> Iterator[list[tuple[str, Tags]]]:
+def albums(artists: int, seed: int = 7) -> Iterator[list[tuple[str, Tags]]]:
     """Yields the tracks of albums without end, as paths without extension and their tags.
 
     Words follow Zipf's law. Every other album has no album artist. Every tenth is a compilation.
     """
-    chance = random.Random(7)
+    chance = random.Random(seed)
     words = COMMON_WORDS + ["".join(chance.choices(SYLLABLES, k=chance.randint(2, 4)))
                             for _ in range(30_000)]
     weights = list(itertools.accumulate(1 / rank for rank in range(1, len(words) + 1)))
