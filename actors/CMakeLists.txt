@@ -64,7 +64,7 @@ hearth_layer(machines FOLDER actors
     library/lists/catalogue_index.cpp library/lists/container_files.cpp
     library/lists/film_context.cpp library/lists/film_filter.cpp library/lists/film_lists.cpp
     library/links/linked_playlists.cpp library/lists/selected_lists.cpp
-    library/lists/music_filter.cpp
+    library/lists/formed_lists.cpp library/lists/music_filter.cpp
     library/lists/film_marks.cpp library/lists/followed_files.cpp library/lists/heirs.cpp
     library/links/given_files.cpp
     library/lists/index_file.cpp library/lists/item_context.cpp library/lists/library_items.cpp
@@ -185,7 +185,7 @@ hearth_layer(machines FOLDER actors
     library/lists/catalogue_index.hpp library/lists/container_files.hpp
     library/lists/film_context.hpp library/lists/film_filter.hpp library/lists/film_lists.hpp
     library/links/linked_playlists.hpp library/lists/selected_lists.hpp library/names/named_ids.hpp
-    library/lists/music_filter.hpp
+    library/lists/formed_lists.hpp library/lists/music_filter.hpp
     library/lists/film_marks.hpp library/lists/followed_files.hpp library/lists/heirs.hpp
     library/links/given_files.hpp
     library/lists/index_file.hpp library/lists/item_context.hpp library/lists/library_items.hpp

@@ -96,7 +96,7 @@ hearth_layer(messages FOLDER messages
     home/selection.hpp home/personal_changed.hpp home/stream_messages.hpp home/trust_messages.hpp
     home/personal_events.hpp home/personal_messages.hpp home/rendition.hpp home/views.hpp
     base/language.hpp home/film_streams.hpp
-    home/copied_segment.hpp
+    home/copied_segment.hpp home/list_form.hpp
     edge/edge_messages.hpp edge/home_name.hpp edge/tunnel.hpp seal/edge_permit.hpp
     edge/certificate_policy.hpp edge/renewal_schedule.hpp
     home/access_messages.hpp seal/md5.hpp home/object_messages.hpp home/film_facts.hpp

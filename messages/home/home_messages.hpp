@@ -61,6 +61,7 @@ struct ItemsPage {
   std::uint64_t revision = 0;
   /// With `ListOptions::lists_history`, the latest step first. `items` are those that they name.
   std::vector<HistoryStep> history = {};
+  bool is_formed = false;  ///< The question had a `ListForm`, and the home knows what that is.
   friend bool operator==(const ItemsPage&, const ItemsPage&) = default;
 };
 

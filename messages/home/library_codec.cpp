@@ -264,6 +264,13 @@ void Codec<ListOptions>::write(Wire::Builder to, const ListOptions& from) {
   if (!from.history_of.is_zero()) {
     to.setHistoryOf(data_of(from.history_of));
   }
+  to.setWithoutKinds(static_cast<std::uint8_t>(all_kinds & ~from.form.kinds));
+  to.setIsFlat(from.form.is_flat);
+  to.setIsBrief(from.form.is_brief);
+  if (!from.form.near.is_zero()) {
+    to.setNear(data_of(from.form.near));
+  }
+  to.setLead(from.form.lead);
 }
 
 ListOptions Codec<ListOptions>::read(Wire::Reader from, FieldReader& in) {
@@ -281,6 +288,11 @@ ListOptions Codec<ListOptions>::read(Wire::Reader from, FieldReader& in) {
       .continues = from.getContinues(),
       .lists_history = from.getListsHistory(),
       .history_of = in.id_or_zero<ItemId>(from.getHistoryOf(), "history_of"),
+      .form = {.kinds = all_kinds & ~unsigned{from.getWithoutKinds()},
+               .is_flat = from.getIsFlat(),
+               .is_brief = from.getIsBrief(),
+               .near = in.id_or_zero<ItemId>(from.getNear(), "near"),
+               .lead = from.getLead()},
   };
   set_like(options, in.id_or_zero<ItemId>(from.getLike(), "like"));
   return options;

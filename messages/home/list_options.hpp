@@ -1,6 +1,7 @@
 #pragma once
 
 #include "messages/base/ids.hpp"
+#include "messages/home/list_form.hpp"
 #include "messages/home/views.hpp"
 
 #include <cstddef>
@@ -78,6 +79,7 @@ struct ListOptions {
   bool continues = false;
   bool lists_history = false;  ///< The answer is a page of `ItemsPage::history`.
   ItemId history_of = {};      ///< Only the steps of this item. Zero: all.
+  ListForm form = {};
   /// It takes the place of `sort`. It does not travel, so only the home's own process can ask this.
   std::shared_ptr<const Selection> selection = {};
   friend bool operator==(const ListOptions&, const ListOptions&) = default;

@@ -125,6 +125,7 @@ struct ItemsPage $Codec.message {
   total @2 :UInt32;
   revision @3 :UInt64;
   history @4 :List(Library.HistoryStep) $Codec.max("limits::page_items_max") $Codec.omitEmpty;
+  isFormed @5 :Bool;
 }
 
 struct StartRescan $Codec.message {

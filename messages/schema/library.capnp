@@ -383,6 +383,12 @@ struct ListOptions $Codec.handWritten {
   continues @11 :Bool;
   listsHistory @12 :Bool;
   historyOf @13 :Data;
+  # The rest is `home::ListForm`.
+  withoutKinds @14 :UInt8;
+  isFlat @15 :Bool;
+  isBrief @16 :Bool;
+  near @17 :Data;
+  lead @18 :UInt32;
 }
 
 struct HistoryStep {

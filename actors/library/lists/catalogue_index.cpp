@@ -92,6 +92,16 @@ Result<PageRequest> read_request(const LibraryItems& items, const Query& query,
   return request;
 }
 
+std::size_t start_near(const LibraryItems& items, const ListForm& form, const Refs& refs) {
+  const auto item = items.find(form.near).value_or(Ref::root());
+  auto found = std::ranges::find(refs, item);
+  if (found == refs.end() && items.is_media(item)) {  // Most lists have one version of a film.
+    found = std::ranges::find(refs, Ref(item.table(), items.index().cards().lead_of(item.slot())));
+  }
+  const auto place = found == refs.end() ? 0 : static_cast<std::size_t>(found - refs.begin());
+  return place - std::min<std::size_t>(place, form.lead);
+}
+
 std::size_t page_start(const PageRequest& request, const OpenList& list, const Refs& refs) {
   std::size_t start = request.offset;
   if (const auto& after = request.after; after && list.is_sequence) {
@@ -110,16 +120,31 @@ ItemsPage empty_page(const LibraryItems& items) {
   return page;
 }
 
+/// Nothing for an item that is described in full even in a brief list.
+std::optional<Item> brief_item(const LibraryItems& items, Ref ref) {
+  if (!items.is_media(ref) || items.store().at(ref.slot()).kind == ItemKind::video) {
+    return std::nullopt;
+  }
+  Item item;
+  item.id = items.id(ref);
+  item.kind = items.store().at(ref.slot()).kind;
+  return item;
+}
+
 ItemsPage page_of(const LibraryItems& items, const PageRequest& request, const OpenList& list,
                   const Refs& refs) {
   auto page = empty_page(items);
   page.total = request.counts ? static_cast<std::uint32_t>(refs.size()) : 0;
-  auto at = page_start(request, list, refs);
+  const auto& form = request.choice.form;
+  page.is_formed = form != ListForm{};
+  auto at = request.after || form.near.is_zero() ? page_start(request, list, refs)
+                                                 : start_near(items, form, refs);
   const auto end = std::min(at + request.limit, refs.size());
   page.items.reserve(end - at);
   ItemDescriber describer(items, request.choice.missing == Missing::exported);
   for (std::size_t bytes = 0; at < end; ++at) {
-    auto item = describer.describe(refs[at]);
+    auto brief = form.is_brief ? brief_item(items, refs[at]) : std::nullopt;
+    auto item = brief ? std::move(*brief) : describer.describe(refs[at]);
     bytes += encoded_bytes_max(item);
     if (bytes > limits::list_bytes_max) {
       break;

@@ -61,6 +61,7 @@ struct ListChoice {
   bool shuffles = false;
   bool continues = false;
   std::shared_ptr<const Selection> selection = {};
+  ListForm form = {};
 };
 
 /// A list to page through, with its source and cache. It must not outlive its `LibraryItems`.

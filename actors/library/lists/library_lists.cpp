@@ -7,6 +7,7 @@
 #include "actors/library/entries/tag_values.hpp"
 #include "actors/library/lists/film_filter.hpp"
 #include "actors/library/lists/film_lists.hpp"
+#include "actors/library/lists/formed_lists.hpp"
 #include "actors/library/lists/history_lists.hpp"
 #include "actors/library/lists/marked_lists.hpp"
 #include "actors/library/lists/music_filter.hpp"
@@ -405,7 +406,8 @@ ListChoice choice_of(Ref container, const ListOptions& options, bool is_recursiv
           .filter = options.filter,
           .shuffles = options.shuffles,
           .continues = options.continues,
-          .selection = options.selection};
+          .selection = options.selection,
+          .form = options.form};
 }
 
 std::function<std::string(Ref)> field_keys(const LibraryItems& items, SortKey sort) {
@@ -422,6 +424,9 @@ std::string sort_name(const std::vector<SortKey>& sort) {
 }
 
 OpenList open_list(const LibraryItems& items, const ListChoice& choice) {
+  if (choice.form != ListForm{}) {
+    return open_formed_list(items, choice);
+  }
   if (choice.continues && items.id(choice.container) == view_id(View::resume)) {
     return open_continue_list(items, choice.only_music);
   }

@@ -18,15 +18,17 @@ std::uint32_t watched_season(const StoredEntry& episode) {
   return facts.season != 0 ? facts.season : facts.before_season;
 }
 
+std::tuple<std::uint32_t, std::uint32_t, bool> viewing_place(const StoredEntry& episode) {
+  const auto& facts = film_facts(episode);
+  const bool is_placed = facts.before_season != 0;
+  const auto number = is_placed ? std::max(facts.before_episode, 1U) : episode_rank(facts);
+  // Season zero wraps around to the highest number, so unplaced specials sort last.
+  return {watched_season(episode) - 1U, number, !is_placed};
+}
+
 bool is_watched_before(const StoredEntry& one, const StoredEntry& other) {
-  const auto place = [](const StoredEntry& episode) {
-    const auto& facts = film_facts(episode);
-    const bool is_placed = facts.before_season != 0;
-    const auto number = is_placed ? std::max(facts.before_episode, 1U) : episode_rank(facts);
-    // Season zero wraps around to the highest number, so unplaced specials sort last.
-    return std::tuple(watched_season(episode) - 1U, number, !is_placed);
-  };
-  return place(one) != place(other) ? place(one) < place(other) : is_earlier_episode(one, other);
+  return viewing_place(one) != viewing_place(other) ? viewing_place(one) < viewing_place(other)
+                                                    : is_earlier_episode(one, other);
 }
 
 /// Whether `later` comes after `episode` in viewing order and is not another copy of its content.
@@ -163,6 +165,22 @@ std::vector<Slot> episodes_in(const LibraryGroups& groups, Slot group) {
 
 Slot series_holding(const LibraryGroups& groups, Slot season) {
   return groups.at(season).holders.at(0);
+}
+
+ListSource viewing_order_source(const LibraryItems& items, Slot series) {
+  const auto candidates = [&groups = items.groups(), series] {
+    return refs_to(Ref::Table::entries, episodes_in(groups, series));
+  };
+  const auto key = [&store = items.store()](Ref ref) {
+    const auto& episode = store.at(ref.slot());
+    const auto [season, number, is_regular] = viewing_place(episode);
+    return ListKey()
+        .number(season)
+        .number(number)
+        .number(is_regular ? 1 : 0)
+        .then(episode_key(episode));
+  };
+  return {candidates, {}, key};
 }
 
 Slot episode_after(const LibraryItems& items, Slot episode) {

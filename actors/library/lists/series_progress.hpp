@@ -12,6 +12,9 @@ namespace hearth::home {
 [[nodiscard]] std::vector<Slot> episodes_in(const LibraryGroups& groups, Slot group);
 [[nodiscard]] Slot series_holding(const LibraryGroups& groups, Slot season);
 
+/// Lists the episodes of a series as they are watched. Specials that have no place come last.
+[[nodiscard]] ListSource viewing_order_source(const LibraryItems& items, Slot series);
+
 /// Returns the episode after `episode`, or `no_slot`. A special that is not placed in a season
 /// follows only specials. Files with the same numbers are skipped unless their title differs.
 [[nodiscard]] Slot episode_after(const LibraryItems& items, Slot episode);

@@ -13,7 +13,8 @@ namespace {
 constexpr std::uint32_t pages_ahead_max = 4;
 
 home::LibraryQuestion question_for(const ListQuery& list, Span span) {
-  const home::ListOptions options{span.start, list.sort, true};
+  const home::ListOptions options{
+      .offset = span.start, .sort = list.sort, .counts = true, .form = list.form};
   if (list.words.empty()) {
     return home::BrowseItems{list.parent, {}, span.count, options};
   }
@@ -23,7 +24,8 @@ home::LibraryQuestion question_for(const ListQuery& list, Span span) {
 }  // namespace
 
 PageCache::Key PageCache::key_of(const ListQuery& list, Span span) {
-  auto text = fmt::format("{} {} {} ", to_text(list.parent), span.start, span.count);
+  auto text = fmt::format("{} {} {} {} {} ", to_text(list.parent), list.form.kinds,
+                          list.form.is_flat, span.start, span.count);
   for (const auto& key : list.sort) {
     text += fmt::format("{}{}", key.is_descending ? '-' : '+', static_cast<int>(key.field));
   }
@@ -36,7 +38,8 @@ void PageCache::read(const ListQuery& list, Span span, const media::Reply<Window
     return;
   }
   get(list, {0, 1}, [reply](const auto& page) {
-    reply(page ? Result<Window>(Window{{}, page.value()->total}) : page.error());
+    reply(page ? Result<Window>(Window{{}, page.value()->total, page.value()->is_formed})
+               : page.error());
   });
 }
 
@@ -58,6 +61,7 @@ void PageCache::read_rest(const ListQuery& list, Span rest, Window window,
             size == page_items && page->total > first ? (page->total - first - 1) / page_items : 0;
         found.runs.push_back({page, begin, begin + taken});
         found.total = page->total;
+        found.is_formed = page->is_formed;
         if (left == 0 || pages_after == 0) {
           reply(std::move(found));
         } else {
@@ -100,6 +104,7 @@ void PageCache::fetch(const ListQuery& list, Span span, const std::shared_ptr<Pa
         page->item_bytes += sizeof(home::Item) + home::encoded_bytes_max(items[i]);
       }
       page->total = answer.value()->total;
+      page->is_formed = answer.value()->is_formed;
       // A home cuts a page short if its items have very long tags.
       if (!items.empty() && page->items.size() < span.count && !answer.value()->next.empty()) {
         fetch(list, span, page);

@@ -21,6 +21,7 @@ struct ListQuery {
   ItemId parent = {};
   std::vector<home::SortKey> sort = {};
   std::string words = {};  ///< If not empty, the list is the result of a search.
+  home::ListForm form = {};
 };
 
 /// Consecutive items of a list, and their DIDL as it was last asked for.
@@ -31,6 +32,7 @@ struct Page {
   std::map<std::string, std::vector<std::string>> fragments = {};
   std::size_t item_bytes = 0;
   std::size_t fragment_bytes = 0;
+  bool is_formed = false;
 };
 
 struct PageRun {
@@ -51,6 +53,7 @@ struct Span {
 struct Window {
   std::vector<PageRun> runs = {};
   std::uint32_t total = 0;
+  bool is_formed = false;
 };
 
 /// PageCache holds the most recently used pages of lists, and reads ahead of its readers.

@@ -1,5 +1,6 @@
 #include "nodes/home/dlna/tree_search.hpp"
 
+#include "messages/home/list_form.hpp"
 #include "nodes/home/dlna/sort_criteria.hpp"
 
 #include <algorithm>
@@ -27,6 +28,18 @@ unsigned classes_below(ObjectClass container) {
     case playlist_class: return file_classes;
     default: return 0;
   }
+}
+
+/// The form in which a folder lists all the objects of these classes that are below it.
+home::ListForm flat_form(unsigned classes) {
+  home::ListForm form{.kinds = 0, .is_flat = true};
+  for (const auto& [type, kind] : {std::pair(folder_class, home::ItemKind::container),
+                                   {track_class, home::ItemKind::audio},
+                                   {film_class, home::ItemKind::video},
+                                   {photo_class, home::ItemKind::image}}) {
+    form.kinds |= (classes & type) == 0 ? 0U : home::kind_bit(kind);
+  }
+  return form;
 }
 
 /// The sections that hold the objects of a class below `container`.
@@ -82,7 +95,9 @@ class TreeSearch : public std::enable_shared_from_this<TreeSearch> {
     const auto& list = lists_.front();
     const bool takes_all = list.all_match && !sorts_here_;
     const auto on_window = [self = shared_from_this(), takes_all](const Result<Window>& window) {
-      if (window) {
+      if (window && self->lists_.front().form.is_flat && !window.value().is_formed) {
+        self->walk_instead();
+      } else if (window) {
         takes_all ? self->take_all(window.value()) : self->examine(window.value());
       } else if (!self->skip_unknown_id(window.error())) {
         self->reply_(window.error());
@@ -91,7 +106,7 @@ class TreeSearch : public std::enable_shared_from_this<TreeSearch> {
       self->source_.defer([self] { self->step(); });
     };
     if (list.only.is_zero()) {
-      cache_.read({list.container.home, list.container.item(), query_.sort, list.words},
+      cache_.read({list.container.home, list.container.item(), query_.sort, list.words, list.form},
                   takes_all ? remaining_span() : Span{list.offset, PageCache::page_items},
                   on_window);
       return;
@@ -110,6 +125,7 @@ class TreeSearch : public std::enable_shared_from_this<TreeSearch> {
     ObjectId container = {};
     std::string words = {};
     unsigned classes = all_classes;
+    home::ListForm form = {};
     bool descends = false;
     bool all_match = false;
     bool is_nested = false;
@@ -117,16 +133,22 @@ class TreeSearch : public std::enable_shared_from_this<TreeSearch> {
     bool is_named = false;  ///< The criteria name it, so it need not exist.
     ItemId only = {};       ///< Unless it is zero, the list is this one item.
     std::map<ItemId, std::uint16_t> occurrences = {};
+
+    /// The container that gives its items their ids. In the folder tree, each knows its parent.
+    [[nodiscard]] ObjectId id_giver() const {
+      return container.is_folder_tree() ? container.in_section("folders") : container;
+    }
   };
 
   void plan_by_class(const ObjectId& container) {
     const auto classes = container.section().classes & possible_;
     for (const auto& type : object_classes) {
       List list{container.in_section(type.section), query_.criteria.required_words(type), type.bit};
-      // No view lists the folders. The whole tree is walked only if nothing else is wanted.
-      list.descends = type.bit == folder_class && list.words.empty();
-      list.all_match = !list.descends && query_.criteria.verdict(type) == Verdict::always;
-      if ((classes & type.bit) == 0 || (list.descends && classes != folder_class)) {
+      // No view lists the folders. All of them are listed only if nothing else is wanted.
+      const bool is_tree = type.bit == folder_class && list.words.empty();
+      list.form = is_tree ? flat_form(folder_class) : home::ListForm{};
+      list.all_match = query_.criteria.verdict(type) == Verdict::always;
+      if ((classes & type.bit) == 0 || (is_tree && classes != folder_class)) {
         continue;
       }
       for (const auto section : sections_with(type, container)) {
@@ -138,14 +160,29 @@ class TreeSearch : public std::enable_shared_from_this<TreeSearch> {
 
   void plan_below(const ObjectId& container) {
     std::set<std::string> words;
+    bool all_match = true;
     for (const auto& type : object_classes) {
       if ((possible_ & classes_below(folder_class) & type.bit) != 0) {
         words.insert(query_.criteria.required_words(type));
+        all_match = all_match && query_.criteria.verdict(type) == Verdict::always;
       }
     }
     List list{container, container.is_folder_tree() && words.size() == 1 ? *words.begin() : ""};
-    list.descends = list.words.empty();
+    if (container.is_folder_tree() && list.words.empty()) {
+      list.form = flat_form(possible_);
+      list.all_match = all_match;
+    } else {
+      list.descends = list.words.empty();
+    }
     lists_.push_back(std::move(list));
+  }
+
+  /// A home of 0.9 has no flat lists, so its folders are read one by one.
+  void walk_instead() {
+    auto& list = lists_.front();
+    list.form = {};
+    list.all_match = false;
+    list.descends = true;
   }
 
   bool skip_unknown_id(const Error& error) {
@@ -167,7 +204,7 @@ class TreeSearch : public std::enable_shared_from_this<TreeSearch> {
 
   void take_all(const Window& window) {
     for (const auto& run : window.runs) {
-      found_.runs.emplace_back(lists_.front().container, run);
+      found_.runs.emplace_back(lists_.front().id_giver(), run);
     }
     found_.total += window.total;
     lists_.pop_front();
@@ -176,8 +213,7 @@ class TreeSearch : public std::enable_shared_from_this<TreeSearch> {
   void examine(const Window& window) {
     auto& list = lists_.front();
     const auto& run = window.runs.front();
-    auto container =
-        list.container.is_folder_tree() ? list.container.in_section("folders") : list.container;
+    auto container = list.id_giver();
     for (auto i = run.begin; i < run.end; ++i) {
       const auto& item = run.page->items[i];
       const auto type = class_of(item).bit;

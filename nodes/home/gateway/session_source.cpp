@@ -7,6 +7,7 @@
 #include "nodes/home/api/path_route.hpp"
 #include "nodes/home/media/encoding.hpp"
 
+#include <span>
 #include <string>
 #include <type_traits>
 #include <utility>
@@ -47,8 +48,9 @@ void SessionSource::ask(const NodeId& home, const home::LibraryQuestion& questio
                                                  shown = show != nullptr ? show->item : ItemId{},
                                                  done](Result<client::Answer> answer) {
     items->forget(home, shown);
-    if (const auto* page = answer ? std::get_if<home::ItemsPage>(&answer.value()) : nullptr) {
-      for (const auto& item : page->items) {
+    const auto* page = answer ? std::get_if<home::ItemsPage>(&answer.value()) : nullptr;
+    for (const auto& item : page == nullptr ? std::span<const home::Item>() : page->items) {
+      if (!item.title.empty()) {  // A brief item says too little to be played.
         items->remember(home, item, http::EventLoop::now());
       }
     }

@@ -38,7 +38,8 @@ void with_entries(const CallPtr& call,
     const auto add = [entries](const home::Item& item) {
       entries->push_back({item.id, item.card, !type_of(item).empty()});
     };
-    read_list(call, {playlist.id, "", answer_items_max}, add,
+    const home::ListOptions brief{.form = {.is_brief = true}};
+    read_list(call, {playlist.id, "", answer_items_max, brief}, add,
               [then, playlist, entries](std::size_t /*total*/) { then(playlist, *entries); });
   });
 }

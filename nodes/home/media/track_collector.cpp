@@ -1,6 +1,7 @@
 #include "nodes/home/media/track_collector.hpp"
 
 #include "messages/home/library_question.hpp"
+#include "messages/home/list_form.hpp"
 #include "messages/home/views.hpp"
 #include "nodes/home/media/film_versions.hpp"
 #include "nodes/home/media/reply_deadline.hpp"
@@ -15,6 +16,10 @@ namespace {
 
 constexpr Millis batch_time{300};
 constexpr std::size_t collected_pages_max = 20'000;
+/// So many photos are enough to tell a slide show from the scans of a booklet.
+constexpr std::size_t deciding_photos = 500;
+/// A short queue is read in short pages, but two of them must hold `deciding_photos`.
+constexpr std::size_t collected_page_items_min = deciding_photos / 2;
 
 /// The containers in which `file` is played with its neighbours, the widest last.
 std::vector<ItemId> wholes_of(const home::Item& file) {
@@ -44,6 +49,24 @@ home::Item as_version_asked(const home::Item& card, const ItemId& asked) {
   return version;
 }
 
+/// The form in which `list` has no more than what may be queued.
+home::ListForm form_to_read(const home::Item& list, std::optional<home::ItemKind> kind,
+                            std::optional<bool> shows_photos) {
+  if (list.collection == home::Collection::series) {
+    return {.is_flat = true};
+  }
+  if (list.collection != home::Collection::folder || (!kind && shows_photos.value_or(true))) {
+    return {};
+  }
+  return {kind ? home::kind_bit(*kind) | home::kind_bit(home::ItemKind::container)
+               : home::all_but_photos};
+}
+
+/// How many of the tracks before the first to play stay in a queue that is too long.
+std::size_t kept_before(std::size_t first, std::size_t limit) {
+  return std::min(first, limit / 4);
+}
+
 /// Keeps `limit` tracks, most of them from the first to play on.
 void truncate_batch(TrackBatch& batch, std::size_t limit) {
   auto& tracks = batch.tracks;
@@ -51,7 +74,7 @@ void truncate_batch(TrackBatch& batch, std::size_t limit) {
     return;
   }
   const auto dropped =
-      std::min(batch.index - std::min(batch.index, limit / 4), tracks.size() - limit);
+      std::min(batch.index - kept_before(batch.index, limit), tracks.size() - limit);
   tracks.erase(tracks.begin(), tracks.begin() + static_cast<std::ptrdiff_t>(dropped));
   tracks.resize(limit);
   batch.index -= dropped;
@@ -127,6 +150,14 @@ void TrackCollector::widen(const home::Item& item, std::vector<ItemId> wholes) {
 
 void TrackCollector::begin_at(const home::Item& root) {
   root_ = root;
+  // The episodes of a sorted list follow one another anywhere in it.
+  if (!lists_episodes(root) || wish_.sort.empty()) {
+    const bool is_next_up = lists_episodes(root) && wish_.from.is_zero();
+    first_file_ = is_next_up ? root.context.film.progress.up_next : wish_.from;
+    if (first_file_.is_zero() && (is_next_up || !may_start_anywhere(wish_, root))) {
+      start_ = 0;
+    }
+  }
   unvisited_.push_back({root});
   if (wish_.kind) {
     shows_photos_ = true;
@@ -142,7 +173,6 @@ void TrackCollector::more(Reply<TrackBatch> reply) {
 }
 
 void TrackCollector::walk() {
-  const auto wanted = may_start_anywhere(wish_, root_) ? home::playlist_items_max : wish_.limit;
   while (!unvisited_.empty() && unvisited_.front().item.kind != home::ItemKind::container) {
     auto& file = unvisited_.front().item;
     const auto next_part = file.context.film.next;
@@ -161,9 +191,7 @@ void TrackCollector::walk() {
       return;
     }
   }
-  const auto found = delivered_ + batch_.tracks.size();
-  if (unvisited_.empty() || pages_ >= collected_pages_max || found - doubtful_photos_ >= wanted ||
-      found >= home::playlist_items_max) {
+  if (unvisited_.empty() || pages_ >= collected_pages_max || has_enough()) {
     deliver(true);
     return;
   }
@@ -173,11 +201,47 @@ void TrackCollector::walk() {
   }
   const auto entry = std::move(unvisited_.front());
   unvisited_.pop_front();
-  home::BrowseItems question{entry.item.id, entry.cursor, limits::page_items_max};
-  if (entry.item.id == root_.id) {
-    question.options.sort = wish_.sort;
+  read_page(entry);
+}
+
+bool TrackCollector::has_enough() const {
+  const auto found = delivered_ + batch_.tracks.size();
+  if (found >= home::playlist_items_max + (first_file_.is_zero() ? 0 : wish_.limit)) {
+    return true;
   }
-  ask(question, [this, entry](const home::ItemsPage& page) { take_page(entry, page); });
+  // If a series is read by seasons, the last one may have specials that are watched earlier.
+  if (!start_ || (lists_episodes(root_) && unvisited_.front().item.id != root_.id)) {
+    return false;
+  }
+  const auto wanted = *start_ - kept_before(*start_, wish_.limit) + wish_.limit;
+  const auto doubtful = shows_photos_ ? 0 : doubtful_photos_;
+  return found - doubtful >= wanted ||
+         (found >= wanted && doubtful >= deciding_photos && is_slide_show(root_, batch_.tracks));
+}
+
+void TrackCollector::read_page(const Entry& list) {
+  const bool is_root = list.item.id == root_.id;
+  const auto count =
+      std::clamp<std::size_t>(2 * wish_.limit, collected_page_items_min, limits::page_items_max);
+  home::BrowseItems question{list.item.id, list.cursor, static_cast<std::uint32_t>(count)};
+  auto& options = question.options;
+  options.form = form_to_read(list.item, wish_.kind, shows_photos_);
+  if (is_root) {
+    options.sort = wish_.sort;
+  }
+  // A day's files may be few among those before the first one.
+  if (is_root && list.cursor.empty() && !first_file_.is_zero() && wish_.day.empty()) {
+    options.form.near = first_file_;
+    options.form.lead = static_cast<std::uint32_t>(wish_.limit);
+    options.counts = true;
+  }
+  ask(question, [this, list, is_root](const home::ItemsPage& page) {
+    if (is_root) {
+      skipped_ = std::max<std::size_t>(skipped_, page.total);
+      skipped_ -= std::min(skipped_, page.items.size());
+    }
+    take_page(list, page);
+  });
 }
 
 void TrackCollector::take_page(const Entry& parent, const home::ItemsPage& page) {
@@ -239,6 +303,9 @@ void TrackCollector::take_file(home::Item file) {
     if (is_photo && file.id == wish_.from) {
       shows_photos_ = true;
     }
+    if (file.id == first_file_ && !start_) {
+      start_ = batch_.tracks.size();
+    }
     batch_.tracks.push_back(std::move(file));
   } else if (last_resorts_.size() < home::playlist_items_max) {
     last_resorts_.push_back(std::move(file));
@@ -267,7 +334,7 @@ void TrackCollector::deliver(bool is_last) {
     }
   }
   batch.is_last = is_last;
-  batch.is_truncated = is_last && !unvisited_.empty();
+  batch.is_truncated = is_last && (!unvisited_.empty() || skipped_ != 0);
   truncate_batch(batch, wish_.limit - delivered_);
   delivered_ += batch.tracks.size();
   reply(std::move(batch));

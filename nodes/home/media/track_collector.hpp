@@ -43,6 +43,8 @@ class TrackCollector final : public std::enable_shared_from_this<TrackCollector>
   void widen(const home::Item& item, std::vector<ItemId> wholes);
   void begin_at(const home::Item& root);
   void walk();
+  [[nodiscard]] bool has_enough() const;
+  void read_page(const Entry& list);
   void take_page(const Entry& parent, const home::ItemsPage& page);
   /// Whether another version of it, or the film of which it is a part, was taken before.
   bool repeats_film(const home::Item& file);
@@ -54,6 +56,10 @@ class TrackCollector final : public std::enable_shared_from_this<TrackCollector>
   http::EventLoop* loop_;
   Reply<TrackBatch> reply_;
   home::Item root_;
+  ItemId first_file_;  ///< Where playing begins, if that is known before the files are read.
+  /// Its place in `batch_`. While that is unknown, any file may be the first.
+  std::optional<std::size_t> start_;
+  std::size_t skipped_ = 0;  ///< The members of `root_` that a reading from `first_file_` has left.
   std::deque<Entry> unvisited_;
   TrackBatch batch_;
   std::set<ItemId> films_;

@@ -6,6 +6,7 @@
 #include "actors/library/names/stable_hash.hpp"
 #include "actors/library/names/text_folding.hpp"
 #include "messages/home/library_question.hpp"
+#include "messages/home/list_form.hpp"
 #include "messages/home/views.hpp"
 #include "nodes/common/http/text.hpp"
 #include "nodes/home/subsonic/entities.hpp"
@@ -55,6 +56,11 @@ class LetterIndex {
   std::map<char, ElementList> groups_;
 };
 
+/// Apps are shown no photos, of which a folder may have thousands.
+Listing without_photos(const ItemId& folder) {
+  return {.parent = folder, .form = {.kinds = home::all_but_photos}};
+}
+
 void get_music_folders(const CallPtr& call) {
   list_music_folders(call, [call](const std::vector<MusicFolder>& all) {
     auto folders = call->list("musicFolder");
@@ -83,7 +89,7 @@ void send_indexes(const CallPtr& call, std::uint64_t since_ms, std::uint64_t sta
   };
   const auto& chosen = call->music_folders();
   const auto top = chosen.size() == 1 ? chosen.front() : ItemId{};
-  read_list(call, {top}, {Span{}}, add, [call, folders, files, digest, since_ms] {
+  read_list(call, without_photos(top), {Span{}}, add, [call, folders, files, digest, since_ms] {
     LetterIndex index(call->format());
     for (const auto& [key, folder] : *folders) {
       index.add(folder.first, folder.second);
@@ -163,7 +169,7 @@ struct ContainerShape {
   Describe describe;
 };
 
-void answer_with_members(const CallPtr& call, const ItemId& container, Element head,
+void answer_with_members(const CallPtr& call, const Listing& container, Element head,
                          const ContainerShape& shape) {
   const auto members = std::make_shared<ElementList>(call->list(shape.member));
   const auto add = [call, members, shape](const home::Item& item) {
@@ -171,7 +177,7 @@ void answer_with_members(const CallPtr& call, const ItemId& container, Element h
       members->add(shape.describe(call->format(), item));
     }
   };
-  read_list(call, {container}, {Span{}}, add,
+  read_list(call, container, {Span{}}, add,
             [call, members, shape, body = std::move(head)]() mutable {
               call->succeed(shape.name, body.list(*members));
             });
@@ -184,7 +190,7 @@ void get_music_directory(const CallPtr& call) {
   if (is_root || (http::all_digits(id) && !id.empty() && !ItemId::parse(id))) {
     find_music_folders(call, {is_root ? "" : id}, [call, id](const std::vector<MusicFolder>& all) {
       const auto found = all.empty() ? MusicFolder{} : all.front();
-      answer_with_members(call, found.folder,
+      answer_with_members(call, without_photos(found.folder),
                           call->element().text("id", id).text("name", found.name), shape);
     });
     return;
@@ -197,7 +203,7 @@ void get_music_directory(const CallPtr& call) {
     auto head = index_entry_of(call->format(), item);
     head.optional_text("parent", parent.is_zero() ? "" : to_text(parent))
         .optional_number("playCount", item.context.marks.play_count);
-    answer_with_members(call, item.id, head, shape);
+    answer_with_members(call, without_photos(item.id), head, shape);
   });
 }
 
@@ -206,7 +212,7 @@ void get_artist(const CallPtr& call) {
     return item.collection == home::Collection::artist;
   };
   call->show_named("id", is_artist, [call](const home::Item& artist) {
-    answer_with_members(call, artist.id, artist_of(call->format(), artist),
+    answer_with_members(call, {artist.id}, artist_of(call->format(), artist),
                         {"artist", "album", album_of});
   });
 }
@@ -216,7 +222,7 @@ void get_album(const CallPtr& call) {
     return item.collection == home::Collection::album;
   };
   call->show_named("id", is_album, [call](const home::Item& album) {
-    answer_with_members(call, album.id, album_of(call->format(), album),
+    answer_with_members(call, {album.id}, album_of(call->format(), album),
                         {"album", "song", child_of});
   });
 }

@@ -22,7 +22,8 @@ home::LibraryQuestion question_for(const Call& call, const Listing& listing, Spa
                                   .ranks = !listing.query.empty() && listing.sort.empty(),
                                   .subject = listing.subject,
                                   .seed = listing.seed,
-                                  .only_filters = !call.music_folders().empty()};
+                                  .only_filters = !call.music_folders().empty(),
+                                  .form = listing.form};
   const auto& within = call.music_folders();
   if (listing.query.empty()) {
     return home::BrowseItems{listing.parent, cursor, limit, options, within};

@@ -27,6 +27,7 @@ struct Listing {
   std::uint32_t entries_max = answer_entries_max;
   ItemId subject = {};  ///< As in `home::ListOptions`.
   std::uint32_t seed = 0;
+  home::ListForm form = {};
 };
 
 /// Consecutive positions in a list. By default, the whole list.

@@ -197,7 +197,8 @@ void remove_entries(const CallPtr& call, const home::Item& playlist, const Playl
       kept->push_back(item.id);
     }
   };
-  read_list(call, {playlist.id}, {Span{}}, keep, [call, playlist, update, kept, shown, again] {
+  const Listing entries{.parent = playlist.id, .form = {.is_brief = true}};
+  read_list(call, entries, {Span{}}, keep, [call, playlist, update, kept, shown, again] {
     if (*update.removed.rbegin() >= *shown) {
       call->fail(Failure{FailureCode::not_found,
                          "The playlist has no entry at this index: refresh it and try again."});

@@ -6,14 +6,13 @@
 #include "messages/home/library_question.hpp"
 #include "messages/home/personal_changed.hpp"
 #include "nodes/home/subsonic/list_reader.hpp"
-#include "tests/support/stored_library.hpp"
+#include "tests/support/index_source.hpp"
 #include "tests/support/suite.hpp"
 
 #include <gtest/gtest.h>
 
 #include <algorithm>
 #include <array>
-#include <deque>
 #include <map>
 #include <nlohmann/json.hpp>
 #include <random>
@@ -24,45 +23,7 @@
 namespace hearth::subsonic {
 namespace {
 
-/// IndexSource answers from a catalogue's index when the test lets it.
-class IndexSource final : public media::MediaSource {
- public:
-  void homes(media::Reply<client::HomesView> /*reply*/) override { ADD_FAILURE(); }
-  std::shared_ptr<media::MediaStream> open(const media::Fetch& /*fetch*/,
-                                           media::StreamConsumer& /*consumer*/) override {
-    ADD_FAILURE();
-    return nullptr;
-  }
-  void ask(const NodeId& /*home*/, const home::LibraryQuestion& question,
-           media::Reply<home::LibraryAnswer> reply) override {
-    waiting.emplace_back(question, std::move(reply));
-  }
-
-  void answer_next() {
-    const auto [question, reply] = waiting.front();
-    waiting.pop_front();
-    const auto page = page_for(question);
-    items_read += page ? page.value().items.size() : 0;
-    reply(page ? Result<home::LibraryAnswer>(page.value()) : page.error());
-  }
-
-  testing::StoredLibrary library;
-  std::deque<std::pair<home::LibraryQuestion, media::Reply<home::LibraryAnswer>>> waiting;
-  home::PersonalData personal;
-  std::size_t items_read = 0;
-
- private:
-  [[nodiscard]] Result<home::ItemsPage> page_for(const home::LibraryQuestion& question) const {
-    home::LibraryView view(library.machine);
-    view.set_account({}, personal);
-    if (const auto* query = std::get_if<home::BrowseItems>(&question)) {
-      return library.index.browse(*query, view);
-    }
-    const auto* query = std::get_if<home::SearchItems>(&question);
-    return query != nullptr ? library.index.search(*query, view)
-                            : library.index.show(std::get<home::ShowItem>(question), view);
-  }
-};
+using testing::IndexSource;
 
 class RecordedExchange final : public http::Exchange {
  public:
@@ -150,6 +111,25 @@ class SubsonicService : public ::testing::Test {
       },
       "1");
 };
+
+TEST_F(SubsonicService, ADirectoryIsListedWithoutReadingItsPhotos) {
+  std::vector files{testing::track_at("Camera/memo.mp3"), testing::track_at("Camera/Old/a.mp3")};
+  for (int number = 0; number < 1000; ++number) {
+    const auto name = std::to_string(number) + ".jpg";
+    files.push_back(testing::entry_at(name, home::ItemKind::image));
+    files.push_back(testing::entry_at("Camera/" + name, home::ItemKind::image));
+  }
+  source_->library.put(files);
+  const auto query = "id=" + to_text(testing::id_at("Camera"));
+  const auto directory = get("getMusicDirectory", query);
+  EXPECT_EQ(titles_of(directory["directory"]["child"], "title"),
+            (std::multiset<std::string>{"Old", "memo"}));
+  EXPECT_EQ(source_->items_read, 3U);
+  EXPECT_EQ(get("getIndexes")["indexes"]["index"].size(), 1U);
+  EXPECT_EQ(source_->items_read, 2U);
+  source_->has_only_plain_lists = true;
+  EXPECT_EQ(get("getMusicDirectory", query), directory);
+}
 
 TEST_F(SubsonicService, GenresAreCountedWithoutReadingEveryTrack) {
   add_tracks(3000);
