@@ -35,6 +35,12 @@ interface Span {
   origin?: number;
 }
 
+interface Opened {
+  track: Track;
+  /** The seconds that the home has left out at the beginning of a conversion. */
+  skipped: number;
+}
+
 function once(target: EventTarget, name: string): Promise<unknown> {
   return new Promise((settle) => target.addEventListener(name, settle, { once: true }));
 }
@@ -63,10 +69,13 @@ export class GaplessStream {
     const url = (audio.src = URL.createObjectURL(this.media));
     if (seconds > 0) audio.currentTime = seconds;
     this.work = once(this.media, "sourceopen").then(() => URL.revokeObjectURL(url));
-    this.enqueue(span, () => {
+    // The source opens only after the page has been drawn anew, and the request need not wait.
+    const opened = this.open(span, seconds);
+    opened.catch(() => {}); // `load` reports it, unless the stream is closed before.
+    this.enqueue(span, async () => {
       this.buffer = this.media.addSourceBuffer(source.type);
       this.media.duration = duration;
-      return this.load(span, seconds);
+      return this.load(span, seconds, await opened);
     });
   }
 
@@ -99,7 +108,7 @@ export class GaplessStream {
     const source = item && this.canJoin(item) && sourceOf(item);
     if (!source) return this.enqueue(this.current, () => this.finish());
     const span = (this.next = { item, source, abort: new AbortController() });
-    this.enqueue(span, () => this.load(span, 0));
+    this.enqueue(span, async () => this.load(span, 0, await this.open(span, 0)));
   }
 
   /** Call this as the element plays. It returns the next track once that has begun. */
@@ -142,9 +151,8 @@ export class GaplessStream {
       });
   }
 
-  private async load(span: Span, seconds: number): Promise<void> {
+  private async open(span: Span, seconds: number): Promise<Opened> {
     const { item, source, abort } = span;
-    const origin = this.end;
     const startMs = source.isConverted && seconds > 0 ? Math.floor(seconds * 1000) : undefined;
     const skipped = (startMs ?? 0) / 1000;
     const url = () => {
@@ -153,6 +161,11 @@ export class GaplessStream {
     };
     const reader = new Reader(url, abort.signal, (tries) => this.pause(span, tries), openAddress);
     const track = await source.demux(reader, seconds - skipped, (item.durationMs ?? 0) / 1000);
+    return { track, skipped };
+  }
+
+  private async load(span: Span, seconds: number, { track, skipped }: Opened): Promise<void> {
+    const origin = this.end;
     const { rate, sampleEntry } = track;
     if (sampleEntry) await this.append(span, initSegment(sampleEntry, rate), () => {});
     const frames: Frame[] = [];
