@@ -25,7 +25,9 @@ void Shelf::refresh(SimNode& home) {
         line.push_back(add_folder(root, path, line));
       }
       line.push_back(id);
-      if (file.playlist.empty()) {
+      if (file.is_spare) {
+        spare_ = id;
+      } else if (file.playlist.empty()) {
         media_.push_back(id);
       }
       entries_.emplace(id, Entry{std::move(line), root, std::move(file), false});

@@ -36,6 +36,8 @@ class Shelf final {
   /// In the order in which they were found, and so are the files.
   [[nodiscard]] const std::vector<ItemId>& folders() const { return folders_; }
   [[nodiscard]] const std::vector<ItemId>& media() const { return media_; }
+  /// A file that is not among `media`, because it may be deleted. Zero: none.
+  [[nodiscard]] const ItemId& spare() const { return spare_; }
   /// The id by which a share names the folder, and the other way round.
   [[nodiscard]] FolderId share_id_of(const ItemId& folder) const;
   [[nodiscard]] std::optional<ItemId> folder_with(const FolderId& id) const;
@@ -57,6 +59,7 @@ class Shelf final {
   std::map<ItemId, Entry> entries_;
   std::vector<ItemId> folders_;
   std::vector<ItemId> media_;
+  ItemId spare_;
   std::map<FolderId, ItemId> folder_by_share_id_;
 };
 

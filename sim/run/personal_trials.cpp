@@ -16,6 +16,9 @@ void PersonalTrials::attempt(const GrantRecord& kept) {
   if (random.chance(0.25)) {
     return expect_a_file(kept);
   }
+  if (random.chance(0.15)) {
+    mark_the_spare(kept);
+  }
   const bool wants_own = random.chance(0.7);
   const auto is_wanted = [&, holder = holder_of(kept)](const Belonging& each) {
     return each.home == kept.home && (each.holder == holder) == wants_own;
@@ -78,6 +81,23 @@ void PersonalTrials::add(const GrantRecord& kept) {
         if (answer) {
           const auto& id = std::get<home::ItemsPage>(answer.value()).items.front().id;
           belongings_.push_back({kept.home, holder, id, is_playlist});
+        }
+      });
+}
+
+/// When that file is deleted, the home must move its entry and the marks of its album elsewhere.
+void PersonalTrials::mark_the_spare(const GrantRecord& kept) {
+  const auto send = [this, &kept](auto command) {
+    kept.home->home()->ask(home::PersonalChange{command, people_.draw_id<home::ChangeId>()},
+                           kept.grant.id, [](const auto& /*answer*/) {});
+  };
+  const auto spare = people_.shelf(*kept.home).spare();
+  kept.home->home()->ask(
+      home::ShowItem{spare}, kept.grant.id, [this, &kept, spare, send](const auto& answer) {
+        if (answer && !spare.is_zero() && kept.home->up()) {
+          const auto& file = std::get<home::ItemsPage>(answer.value()).items.front();
+          send(home::SetRating{file.context.album, 3});
+          send(home::CreatePlaylist{holder_of(kept), {spare}});
         }
       });
 }

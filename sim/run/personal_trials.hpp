@@ -37,6 +37,7 @@ class PersonalTrials final {
   [[nodiscard]] std::pair<std::string, ItemId> favourite_of(const GrantRecord& kept,
                                                             const ItemId& id);
   void add(const GrantRecord& kept);
+  void mark_the_spare(const GrantRecord& kept);
   void expect_kept(const GrantRecord& kept, const Belonging& own);
   void try_to_remove(const GrantRecord& kept, const Belonging& anothers);
   void expect_a_file(const GrantRecord& kept);

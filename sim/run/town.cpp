@@ -407,6 +407,9 @@ void Town::rescan() {
   } else {
     home.media().add(now_ns);
   }
+  if (random_.chance(0.3)) {
+    home.media().remove_spare();
+  }
   record_.media_changed(home);
   client->client()->ask(client::AskHome{home.id(), home::StartRescan{}},
                         [this](const Result<client::Answer>& answer) {

@@ -114,9 +114,14 @@ std::vector<std::string> Media::roots() const {
 
 std::vector<MediaFile> Media::files_in(std::string_view root) const {
   auto found = root == folder ? playlists_ : std::vector<MediaFile>{};
+  bool wants_spare = has_spare_;
   for (const auto& [path, file] : files_) {
     if (root == folder || std::ranges::count(backed_up_, path) != 0) {
       found.push_back(file);
+    } else if (wants_spare && !file.is_film) {
+      wants_spare = false;
+      found.push_back(file);
+      found.back().is_spare = true;
     }
   }
   return found;

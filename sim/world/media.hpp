@@ -30,6 +30,7 @@ struct MediaFile {
   bool is_film = false;
   std::vector<std::string> playlist = {};  ///< The absolute paths that a playlist file lists.
   std::uint64_t duration_ms = 0;
+  bool is_spare = false;  ///< A copy that its owner may delete.
 };
 
 /// One household's folder. Changes are seen by the next scan.
@@ -60,12 +61,14 @@ class Media final {
   /// Other bytes under the same path.
   void change(const std::string& path, std::int64_t now_ns);
   void remove(const std::string& path) { files_.erase(path); }
+  void remove_spare() { has_spare_ = false; }
 
  private:
   std::map<std::string, MediaFile> files_;
   std::vector<std::string> tree_;
   std::vector<MediaFile> playlists_;
   std::vector<std::string> backed_up_;  ///< Paths.
+  bool has_spare_ = true;               ///< One more track has a copy in the backup folder.
   std::uint64_t bytes_each_;
   std::uint64_t number_last_ = 0;
   std::uint64_t inode_last_;
