@@ -218,6 +218,10 @@ async function readTracks(): Promise<Shown> {
 async function readQueue(): Promise<Shown> {
   first(".queue > .button")?.click();
   await settle();
+  // Rows far below the screen are not drawn.
+  first(".queue")?.scrollIntoView();
+  const drawn = () => all(".queue li", scope());
+  await found(() => drawn().length === Number(drawn()[0]?.ariaSetSize));
   const rows = all(".queue .row", scope());
   const repeat = control("Repeat|Repeat this track");
   const mode = repeat?.ariaLabel === "Repeat" ? "all" : "one";
