@@ -1,6 +1,6 @@
 import js from "@eslint/js";
-import imports from "eslint-plugin-import";
-import { fileURLToPath } from "node:url";
+import { createNodeResolver, importX } from "eslint-plugin-import-x";
+import { defineConfig } from "eslint/config";
 import typescript from "typescript-eslint";
 import { textsRule } from "./tools/texts_rule.js";
 
@@ -76,7 +76,7 @@ const mediaUrls = {
   message: `Take URLs of media from ${client}.`,
 };
 
-export default typescript.config(
+export default defineConfig(
   { ignores: ["dist", "generated", "public", "eslint.config.js", "tests/run.js", "tools/*.js"] },
   js.configs.recommended,
   typescript.configs.recommendedTypeChecked,
@@ -101,21 +101,18 @@ export default typescript.config(
   { files: ["cluster/*.js"], rules: { "no-undef": "off" } },
   {
     files: ["src/**/*.{ts,tsx}"],
-    plugins: { import: imports, hearth: { rules: { texts: textsRule } } },
+    plugins: { "import-x": importX, hearth: { rules: { texts: textsRule } } },
     settings: {
-      "import/extensions": [".ts", ".tsx"],
-      "import/resolver": { node: { extensions: [".ts", ".tsx"] } },
+      "import-x/extensions": [".ts", ".tsx"],
+      "import-x/resolver-next": [createNodeResolver({ extensions: [".ts", ".tsx"] })],
     },
     rules: {
       "hearth/texts": "error",
       // Both count dynamic imports. A circle through `import type` passes, as the build drops it.
-      "import/no-cycle": ["error", { ignoreExternal: true }],
+      "import-x/no-cycle": ["error", { ignoreExternal: true }],
       // A type written as `import("…").Name` would escape the next rule.
       "@typescript-eslint/consistent-type-imports": "error",
-      "import/no-restricted-paths": [
-        "error",
-        { basePath: fileURLToPath(new URL(".", import.meta.url)), zones },
-      ],
+      "import-x/no-restricted-paths": ["error", { basePath: import.meta.dirname, zones }],
     },
   },
   {

@@ -25,7 +25,7 @@ export default defineConfig({
     chunkSizeWarningLimit: 600,
     modulePreload: { polyfill: false },
     // The first load lists all other files, whose names would cost it 700 bytes.
-    rollupOptions: {
+    rolldownOptions: {
       output: { chunkFileNames: "assets/[hash].js", assetFileNames: "assets/[hash][extname]" },
     },
   },

@@ -136,7 +136,7 @@ function measure(lost, before, { stalledMs, isPaused }) {
   };
 }
 
-/** @type {(tools: PageTools, drill: keyof drills) => void} */
+/** @type {(tools: PageTools, drill: keyof typeof drills) => void} */
 function nameDrill({ part, write }, drill) {
   write(part("drill"), `hearth drill run ${drills[drill]} --seeds 20 --report out`);
 }

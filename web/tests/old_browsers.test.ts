@@ -1,6 +1,6 @@
 // Checks every built-in that the screen's page uses against MDN's browser data.
 
-import type { CompatData, Identifier } from "@mdn/browser-compat-data";
+import type { CompatData } from "@mdn/browser-compat-data";
 import assert from "node:assert/strict";
 import { readdirSync } from "node:fs";
 import { createRequire } from "node:module";
@@ -16,7 +16,7 @@ const { api, javascript } = createRequire(import.meta.url)(
 /** The first Chromium that has it without a prefix or a flag. Undefined if it is not described. */
 function since(owner: string, member?: string): number | undefined {
   const name = owner.replace(/Constructor$|^Readonly/, "");
-  const type = api[name] ?? javascript.builtins?.[name] ?? (api.Window?.[name] as Identifier);
+  const type = api[name] ?? javascript.builtins?.[name] ?? api.Window?.[name];
   const found = member ? (type?.[member] ?? type?.[`${member}_static`]) : type;
   const first = [found?.__compat?.support.chrome ?? []]
     .flat()

@@ -1,4 +1,4 @@
-// node tests/run.js NAME: runs tests/NAME.test.ts. Node 18 and 20 cannot read TypeScript.
+// node tests/run.js NAME: runs tests/NAME.test.ts. It is bundled, because the app has JSX.
 
 import { buildSync } from "esbuild";
 

@@ -30,7 +30,7 @@ export function serviceWorker(): Plugin {
         minify: true,
         write: false,
       });
-      this.emitFile({ type: "asset", fileName: "worker.js", source: outputFiles[0]?.contents });
+      this.emitFile({ type: "asset", fileName: "worker.js", source: outputFiles[0]?.text ?? "" });
     },
   };
 }

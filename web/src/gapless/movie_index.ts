@@ -39,7 +39,7 @@ export type Origin = (track: number, timescale: number, part: number) => number;
 const u64 = (value: number) => [...u32(Math.floor(value / 2 ** 32)), ...u32(value)];
 
 function* boxesIn(bytes: Bytes): Iterable<[type: string, content: Bytes]> {
-  for (let at = 0, size = 0; at < bytes.length; at += size) {
+  for (let at = 0, size: number; at < bytes.length; at += size) {
     size = uint(bytes, at, 4);
     check(size >= 8 && at + size <= bytes.length);
     yield [
@@ -64,7 +64,7 @@ async function headersOf(part: Blob): Promise<{ type: string; at: number; conten
       ];
     return held.subarray(at - start, at - start + length);
   };
-  for (let at = 0, size = 0; at < part.size; at += size) {
+  for (let at = 0, size: number; at < part.size; at += size) {
     const head = await read(at, 8);
     const type = text(head, 4, 4);
     size = uint(head, 0, 4);

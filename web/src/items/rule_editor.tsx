@@ -143,7 +143,7 @@ function Condition({ rule, onChange }: EditorProps<Rule>) {
           <span key={at} class="field compact">
             <input
               aria-label={at === 0 ? t("Value") : t("Upper value")}
-              type={type}
+              type={type as "text"} // Preact types each kind of input by itself.
               step="any"
               onBeforeInput={type === "number" ? typeLatinDigits : undefined}
               value={String((one as string | number | null) ?? "")}

@@ -91,7 +91,7 @@ function onKeyDown(event: KeyboardEvent, film: Film): void {
 function usePlayback(film: Film) {
   const [, setChanges] = useState(0);
   const [isAwake, setAwake] = useState(true);
-  const timer = useRef<number>();
+  const timer = useRef<number>(undefined);
   const wake = () => {
     setAwake(true);
     clearTimeout(timer.current);

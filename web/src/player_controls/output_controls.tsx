@@ -12,7 +12,7 @@ import {
   mdiTimerOutline,
   mdiVolumeHigh,
 } from "@mdi/js";
-import type { JSX } from "preact";
+import type { JSX, TargetedEvent } from "preact";
 import type { Item } from "../api/types";
 import { hasVolume } from "../browser/volume";
 import { isOffline, sentence } from "../requests/client";
@@ -74,9 +74,9 @@ export function OutputMark(): JSX.Element | null {
 export function Volume(): JSX.Element | null {
   const level = output.value.volume.value;
   if (level === undefined || !(isRemote.value || hasVolume.value)) return null;
-  const set = (event: JSX.TargetedEvent<HTMLInputElement>): void =>
+  const set = (event: TargetedEvent<HTMLInputElement>): void =>
     output.value.setVolume(event.currentTarget.valueAsNumber);
-  const drag = (event: JSX.TargetedEvent<HTMLInputElement>): void => {
+  const drag = (event: TargetedEvent<HTMLInputElement>): void => {
     if (remote.value) remote.value.volume.value = event.currentTarget.valueAsNumber;
     else set(event);
   };

@@ -1,5 +1,5 @@
 import { mdiArrowLeft, mdiChevronLeft, mdiChevronRight } from "@mdi/js";
-import type { ComponentChildren, JSX } from "preact";
+import type { ComponentChildren, InputHTMLAttributes } from "preact";
 import { useId, useState } from "preact/hooks";
 import { messageOf } from "../requests/client";
 import { complain } from "../state/notices";
@@ -67,7 +67,7 @@ export function Button({
   );
 }
 
-type FieldProps = JSX.InputHTMLAttributes<HTMLInputElement> & { label: string; hint?: string };
+type FieldProps = InputHTMLAttributes & { label: string; hint?: string };
 
 export function Field({ label, hint, ...input }: FieldProps) {
   const id = useId();

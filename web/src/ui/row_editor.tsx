@@ -41,7 +41,7 @@ const selectedMax = 2000;
 function useSelection(rows: RowEditorProps) {
   const { total, itemAt, pick } = rows;
   const [held, setHeld] = useState<Picked<Row>[]>();
-  const anchor = useRef<number>();
+  const anchor = useRef<number>(undefined);
   const picks = followed(held ?? [], rows);
   const isShown = ({ item, index }: Picked<Row>) => itemAt(index)?.id === item.id;
   const selected = held && new Set(picks.filter(isShown).map(({ index }) => index));
@@ -145,7 +145,7 @@ function SelectionBar({ editor, end }: { editor: Editor; end: () => void }) {
 export function RowEditor<T extends Row>(props: RowEditorProps<T>) {
   const { total, itemAt, actions, onMove, children } = props;
   const element = useRef<HTMLDivElement>(null);
-  const focus = useRef<Focus>();
+  const focus = useRef<Focus>(undefined);
   const hintId = useId();
   const selection = useSelection(props);
   const [drag, setDrag] = useState<Drag>();

@@ -37,7 +37,7 @@ export function tiles(leastRem: number, aspect: number, below: number): Shape {
  * between a cell's place in the list and in the element. It stays the same during a gesture, so
  * that cells move with the finger, and is brought back in line when the page is at rest.
  */
-function useViewport(element: RefObject<HTMLElement>, height: number) {
+function useViewport(element: RefObject<HTMLElement | null>, height: number) {
   const [view, setView] = useState({ from: 0, shift: 0, width: 0, screen: 0 });
   useLayoutEffect(() => {
     const box = element.current;
@@ -94,7 +94,7 @@ function moveFocus(event: KeyboardEvent, columns: number): void {
 }
 
 /** Scrolls to the cell that `wanted` names whenever that changes, and gives it the focus. */
-function useReveal(element: RefObject<HTMLElement>, grid: Grid, wanted?: { index: number }) {
+function useReveal(element: RefObject<HTMLElement | null>, grid: Grid, wanted?: { index: number }) {
   const done = useRef(wanted);
   const find = () =>
     element.current?.querySelector<HTMLElement>(`[data-index="${wanted?.index}"] :is(a, button)`);
@@ -115,7 +115,7 @@ function useReveal(element: RefObject<HTMLElement>, grid: Grid, wanted?: { index
 /** When cells come or go above the screen, this scrolls along, so that those on it stay there. */
 function useAnchor(grid: Grid, first: Cell | undefined, idAt: VirtualProps["idAt"]) {
   const total = grid.counts.reduce((sum, count) => sum + count, 0);
-  const anchor = useRef<Cell & { id: string }>();
+  const anchor = useRef<Cell & { id: string }>(undefined);
   // A new length is known before the page that holds the anchor has come.
   const anchoredTotal = useRef(total);
   useLayoutEffect(() => {
@@ -146,7 +146,7 @@ interface VirtualProps {
   titles?: string[];
   cell: (index: number) => ComponentChildren;
   onRange?: (first: number, last: number) => void;
-  handle?: RefObject<VirtualHandle>;
+  handle?: RefObject<VirtualHandle | null>;
   reveal?: { index: number };
   /** Names the item of a cell, once that is known. */
   idAt?: (index: number) => string | undefined;

@@ -3,7 +3,7 @@
 find_program(HEARTH_NPM npm)
 if(NOT HEARTH_NPM)
   message(FATAL_ERROR "npm is missing, and the web app is built with it. "
-    "Install Node.js 18 or later with npm (on Debian: apt install nodejs npm).")
+    "Install Node.js 26 or later with npm.")
 endif()
 
 set(web "${CMAKE_SOURCE_DIR}/web")
