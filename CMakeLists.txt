@@ -1,4 +1,4 @@
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 
 # The version stands in the chart, because Helm can read it from nowhere else.
 set_property(DIRECTORY PROPERTY CMAKE_CONFIGURE_DEPENDS deploy/helm/hearth/Chart.yaml)
@@ -10,7 +10,15 @@ set(CMAKE_CXX_FLAGS_RELEASE -O2 CACHE STRING "Options of a release build, which 
 project(hearth VERSION ${release} LANGUAGES C CXX)  # C too: CapnProtoConfig needs it
 
 list(APPEND CMAKE_MODULE_PATH "${CMAKE_SOURCE_DIR}/.ci/cmake")
-set(CMAKE_CXX_STANDARD 20)
+# Debian has no newer cross compiler than that of its own release.
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 16
+   AND NOT CMAKE_CROSSCOMPILING)
+  message(FATAL_ERROR "Hearth needs GCC 16 or later, and ${CMAKE_CXX_COMPILER} is "
+    "${CMAKE_CXX_COMPILER_VERSION}. Put a newer one first on PATH, and delete the build folder.")
+endif()
+set(CMAKE_C_STANDARD 23)
+set(CMAKE_CXX_STANDARD 23)
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF)  # There are none, and a scan would read every file twice.
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
@@ -21,6 +29,9 @@ include(HearthLibraries)
 hearth_find_package(PkgConfig)
 find_package(CAF REQUIRED)
 hearth_find_package(CapnProto)
+if(CapnProto_VERSION VERSION_LESS 1)
+  include_directories(SYSTEM .ci/cmake/old_capnp)
+endif()
 hearth_find_package(RocksDB)
 find_package(GTest QUIET)
 option(HEARTH_TESTS "Build the tests, which need GoogleTest and Python" ${GTest_FOUND})
@@ -38,16 +49,16 @@ hearth_find_modules(JEMALLOC jemalloc)
 
 add_library(hearth_warnings INTERFACE)
 target_compile_options(hearth_warnings INTERFACE -Wall -Wextra -Wpedantic -Wshadow -Wconversion -Werror)
-# g++ 12 sees the members of a std::variant that are not there, as soon as it optimises; clang and
-# the sanitizers look after the real ones.
-target_compile_options(hearth_warnings INTERFACE
-  $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>)
-# Later versions guess at overflows inside the standard library's inlined copies. What a compiler
-# that CI does not run has to say must not stop anybody's build.
-if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 13)
+# As soon as it optimises, GCC sees members of a std::variant that are not there, and guesses at
+# overflows and dangling pointers inside the standard library's inlined copies. The sanitizers look
+# after the real ones.
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   target_compile_options(hearth_warnings INTERFACE
-    -Wno-error -Wno-array-bounds -Wno-stringop-overflow -Wno-dangling-reference)
-elseif(NOT CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64")
+    -Wno-maybe-uninitialized -Wno-array-bounds -Wno-stringop-overflow -Wdangling-pointer=1
+    $<$<COMPILE_LANGUAGE:CXX>:-Wno-dangling-reference>)
+endif()
+# What a compiler that CI does not run has to say must not stop anybody's build.
+if(NOT CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64" OR NOT CMAKE_CXX_COMPILER_VERSION MATCHES "^(16|22)\\.")
   target_compile_options(hearth_warnings INTERFACE -Wno-error)
 endif()
 

@@ -1,6 +1,6 @@
 # Generates files during `cmake --install`, because only then is the prefix known. They pass through
 # a temporary folder, so that an installation by root leaves none of them in the build folder.
-cmake_policy(VERSION 3.25)
+cmake_policy(VERSION 4.4)
 
 macro(hearth_make_staging)
   execute_process(COMMAND mktemp -d OUTPUT_VARIABLE staging OUTPUT_STRIP_TRAILING_WHITESPACE

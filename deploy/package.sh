@@ -86,6 +86,7 @@ make_tarball() {
   "$strip" --strip-unneeded --remove-section=.comment --remove-section=.note "$tree"/bin/* \
     "$tree"/lib/libhearth-home.so.*.* libhearth-{loader,glibc}.so
   glibc="$(python3 -B "$deploy/bundle/bundle.py" "$tree" --root "$sysroot/" --built . \
+    --compiler "$(cached CMAKE_CXX_COMPILER)" \
     --arch "$DEB_HOST_ARCH" --triplet "$triplet" --web "$build/nodes/home/api/page/web")"
   echo "package: these files need glibc $glibc or later" >&2
   dpkg --compare-versions "$glibc" le 2.35 ||

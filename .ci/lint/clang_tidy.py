@@ -5,7 +5,6 @@ import json
 import os
 import re
 import shlex
-import shutil
 import subprocess
 import tempfile
 from collections import defaultdict
@@ -13,11 +12,9 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 INCLUDE = re.compile(r'^\s*#\s*include\s*["<]([^">]+)[">]', re.MULTILINE)
-# Version 22 skips the libraries' headers, in which earlier ones spend most of their time.
-PROGRAM = "clang-tidy-22" if shutil.which("clang-tidy-22") else "clang-tidy"
+PROGRAM = "clang-tidy-22"
 # Compiler warnings are left to the build. The analyzer's deep mode takes several times as long.
 EXTRA_FLAGS = ["-w", "-Xclang", "-analyzer-config", "-Xclang", "mode=shallow"]
-KJ_SHIM = ["-include", str(Path(__file__).with_name("kj_compare.hpp"))]
 
 
 def compiler_flags(command: str) -> list[str]:
@@ -56,6 +53,9 @@ class ClangTidy:
                 for source in map(Path, INCLUDE.findall(file.read_text())):
                     self.commands[source], self.unity_files[source] = entry["command"], file
         self.version = subprocess.check_output([PROGRAM, "--version"], text=True)
+        # By itself, clang would take the headers of Debian's older GCC.
+        libgcc = subprocess.check_output(["g++", "-print-libgcc-file-name"], text=True)
+        self.standard_library = f"--gcc-install-dir={Path(libgcc).parent.resolve()}"
         self.includes: dict[Path, set[Path]] = {}
 
     def run(self, names: list[str]) -> bool:
@@ -101,17 +101,15 @@ class ClangTidy:
         inputs = {file for unit in units for file in self.inputs(unit)}
         names = sorted(re.escape(str(file.relative_to(self.root))) for file in inputs & reported)
         without = [] if units[0] in self.analyzed else ["--checks=-clang-analyzer-*"]
-        shim = KJ_SHIM if units[0].suffix != ".c" else []
         return [PROGRAM, "--quiet", *without, f"--header-filter=/({'|'.join(names)})$", str(main),
-                "--", *self.flags(units[0]), *EXTRA_FLAGS, *shim]
+                "--", *self.flags(units[0]), *EXTRA_FLAGS, self.standard_library]
 
     def stamp(self, unit: Path, reported: set[Path]) -> Path:
         return self.cache / self.key(self.command([unit], unit, reported), self.inputs(unit))
 
     def key(self, command: list[str], inputs: set[Path]) -> str:
         # The headers themselves are hashed, so a new include directory invalidates nothing.
-        words = [word.replace(str(self.root), "") for word in command
-                 if not word.startswith("-I") and word not in KJ_SHIM]
+        words = [word.replace(str(self.root), "") for word in command if not word.startswith("-I")]
         configs = {folder / ".clang-tidy" for file in inputs for folder in file.parents
                    if folder.is_relative_to(self.root)}
         digest = hashlib.sha256(json.dumps([self.version, words]).encode())

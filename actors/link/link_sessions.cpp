@@ -174,7 +174,8 @@ void LinkMachine::on_proven(std::uint64_t number, const PeerProven& proven, cons
     return;
   }
   const auto is_overloaded = at.now < overloaded_until() ? sign_of_overload : 0;
-  const std::uint64_t size = std::bit_width(sessions_.peers() / limits_.sessions_many);
+  const auto size =
+      static_cast<std::uint64_t>(std::bit_width(sessions_.peers() / limits_.sessions_many));
   self_.features &= ~(sign_of_overload | size_max << size_shift);
   self_.features |= is_overloaded | std::min(size, size_max) << size_shift;
   sender_.welcome(session, at);

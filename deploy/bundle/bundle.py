@@ -1,7 +1,8 @@
 """Makes an installation of Hearth relocatable, by adding everything that it needs but glibc.
 
 The parts come from the Debian packages of a root, which may have a foreign architecture: nothing
-of it is run. Prints the oldest glibc version with which the tree works.
+of it is run. Only the runtime libraries of a native build are those of its compiler.
+Prints the oldest glibc version with which the tree works.
 """
 
 import argparse
@@ -11,9 +12,9 @@ import sys
 from collections import defaultdict
 from pathlib import Path
 
-from debian_packages import BundleError, DebianPackages, Package
+from debian_packages import BundleError, DebianPackages, Package, Source
 from elf_edits import drop_libc_version, needed_by, output_of, read_elf, weaken_symbols
-from licences import write_licences
+from licences import GCC_SOURCE, write_licences
 
 PROGRAMS = ("ffmpeg", "lego")
 # Loaded with dlopen(3). Debian 12's libheif has its decoders built in.
@@ -21,6 +22,8 @@ MODULES = ("vips-modules-*/vips-heif.so",)
 HEIF_DECODERS = ("libheif/plugins/libheif-libde265.so", "libheif/plugins/libheif-dav1d.so")
 # One header of each library that is compiled into Hearth's programs.
 HEADERS = ("boost/version.hpp", "CLI/CLI.hpp", "nlohmann/json.hpp", "range/v3/version.hpp")
+# A compiler that is newer than Debian's has its own. Debian's packages have their licence.
+RUNTIME = {"libstdc++.so.6": "libstdc++6", "libgcc_s.so.1": "libgcc-s1"}
 # The reference BLAS comes first, because the root's alternatives may lead to a far bigger one.
 LIBRARY_FOLDERS = ("blas", "lapack", ".", "pulseaudio")
 # Compiled-in folders from which a library would load the host's code, which may be too new for it.
@@ -68,8 +71,24 @@ class Bundle:
         self.libraries = packages.root / "usr/lib" / triplet
         self.uses: dict[Package, list[str]] = defaultdict(list)
         self.glibc_versions: set[tuple[int, ...]] = set()
+        self.runtime: dict[str, tuple[Path, Package]] = {}
+
+    def take_runtime(self, compiler: str, work: Path) -> None:
+        version = output_of(compiler, "-dumpfullversion").strip()
+        for name, package in RUNTIME.items():
+            original = output_of(compiler, f"-print-file-name={name}").strip()
+            output_of("strip", "--strip-unneeded", "-o", work / name, original)
+            self.runtime[name] = work / name, Package(package, version,
+                                                      Source(GCC_SOURCE, version), ())
+
+    def owner(self, file: Path) -> Package:
+        if file.name in self.runtime:
+            return self.runtime[file.name][1]
+        return self.packages.owner(file)
 
     def find_library(self, name: str, user: Path) -> Path:
+        if name in self.runtime:
+            return self.runtime[name][0]
         folders = [self.libraries / folder for folder in LIBRARY_FOLDERS]
         for folder in (*folders, self.packages.root / "lib" / self.triplet):
             if (folder / name).exists():
@@ -77,7 +96,7 @@ class Bundle:
         raise BundleError(f"{user.name} needs {name}, which is not in {self.libraries}")
 
     def copy(self, original: Path, path: str) -> Path:
-        self.uses[self.packages.owner(original)].append(path)
+        self.uses[self.owner(original)].append(path)
         copied = self.tree / path
         copied.parent.mkdir(parents=True, exist_ok=True)
         return shutil.copyfile(original, copied)
@@ -95,7 +114,7 @@ class Bundle:
             supply_random(file)
         self.glibc_versions.update(tuple(map(int, version.split("."))) for version in
                                    read_elf(file, "--version-info", r"Name: GLIBC_([\d.]+) +Flags"))
-        bundled = [name for name in needed if self.packages.owner(needed[name]).name != "libc6"]
+        bundled = [name for name in needed if self.owner(needed[name]).name != "libc6"]
         if re.search(r"\((RPATH|RUNPATH)\)", headers):
             output_of("patchelf", "--remove-rpath", file)
         if run_path and bundled:
@@ -169,9 +188,12 @@ def main() -> None:
     parser.add_argument("--triplet", required=True, help="such as aarch64-linux-gnu")
     parser.add_argument("--web", type=Path, required=True, help="where the web app was built")
     parser.add_argument("--built", type=Path, required=True, help="has this folder's C, compiled")
+    parser.add_argument("--compiler", required=True, help="the C++ compiler of the build")
     options = parser.parse_args()
     root = options.root.resolve()
     bundle = Bundle(options.tree, DebianPackages(root, options.arch), options.triplet)
+    if root == Path("/"):
+        bundle.take_runtime(options.compiler, options.built)
     bundle.fill(options.built)
     write_licences(root, bundle.uses, options.web, options.tree / "share/doc/hearth/bundled")
     print(*max(bundle.glibc_versions), sep=".")

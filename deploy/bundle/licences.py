@@ -8,6 +8,7 @@ from urllib.parse import quote
 
 from debian_packages import Package, Source
 
+GCC_SOURCE = "gcc"  # Debian's source packages of it have a version in their name.
 HEADING = """\
 # Bundled parts
 
@@ -16,8 +17,8 @@ has that of a Debian package, `common-licenses/` the texts that those files cite
 those of the npm packages. The source package of a part that is linked into another one holds its
 licence in `debian/copyright`.
 
-The code of the libraries and programs is Debian's. Only their search paths and what they tell the
-dynamic loader were changed, by `deploy/bundle/bundle.py` of Hearth's source.
+The code of the libraries and programs is Debian's or GCC's. Only their search paths and what they
+tell the dynamic loader were changed, by `deploy/bundle/bundle.py` of Hearth's source.
 Debian builds FFmpeg under the GPL, so whoever passes
 these files on must also offer the source of its GPL and LGPL parts, and of `hearth-prober`.
 
@@ -27,6 +28,8 @@ these files on must also offer the source of its GPL and LGPL parts, and of `hea
 
 
 def location(source: Source) -> str:
+    if source.name == GCC_SOURCE:
+        return f"https://ftp.gnu.org/gnu/gcc/gcc-{source.version}/"
     return f"https://snapshot.debian.org/package/{quote(source.name)}/{quote(source.version)}/"
 
 

@@ -45,10 +45,29 @@ def documented_commands(url):
     return commands
 
 
+def add_toolchain(root):
+    """Debian lacks the versions that a build needs, so they come from conda-forge."""
+    # GCC has a folder of its own, so that the loader finds no other library of conda-forge.
+    for prefix, packages in (("opt/gcc", ["gxx_impl_linux-64=16"]),
+                             ("opt/tools", ["cmake=4.4", "nodejs=26"])):
+        run("micromamba", "create", "-q", "-y", "-p", root.path / prefix, "--relocate-prefix",
+            f"/{prefix}", "-c", "conda-forge", *packages)
+    programs = root.path / "usr/local/bin"
+    for name in ("cmake", "node", "npm"):
+        (programs / name).symlink_to(f"/opt/tools/bin/{name}")
+    for name in ("cc", "gcc", "c++", "g++"):
+        (programs / name).write_text(
+            f'#!/bin/sh\nexec /opt/gcc/bin/x86_64-conda-linux-gnu-{name} --sysroot=/ "$@"\n')
+        (programs / name).chmod(0o755)
+    (root.path / "etc/ld.so.conf.d/00-gcc.conf").write_text("/opt/gcc/lib\n")
+    root.run("ldconfig")
+
+
 def from_clone(work):
     root = DebianRoot(work / "root", "trixie")
     with step("The documented commands build and install a clone"):
         root.install("ca-certificates", "git", "sudo")
+        add_toolchain(root)
         as_builder = root.add_user("builder")
         (root.path / "etc/sudoers.d/builder").write_text("builder ALL=(ALL) NOPASSWD: ALL\n")
         home = root.path / "home/builder"

@@ -76,10 +76,7 @@ const Confinement places[] = {
 // What nobody does.
 const Confinement manners[] = {
     {R"(std::views|std::ranges::views|#include\s*<(ranges|format)>|std::format)", R"(^$)",
-     "clang 14 cannot compile them with this libstdc++: range-v3 and fmt instead"},
-    {R"(std::ranges::(subrange|equal_range|\w*partition|remove(_if)?|rotate|search|unique)\b)",
-     R"(^$)", "clang 14 cannot compile a subrange: the algorithm with iterators instead"},
-    {R"(\bco_(await|return|yield)\b)", R"(^$)", "clang 14 cannot compile coroutines"},
+     "one way to do a thing: range-v3 for views, and fmt for text"},
     {R"(\bthrow\b)", R"(^$)", "errors are values; broken invariants abort"},
     {R"(#include\s*"\.\.?/)", R"(^$)", "relative includes go round the layers"},
     {R"(\[=[],])", R"(^$)", "a capture list names what it keeps alive"},
@@ -223,8 +220,6 @@ TEST(Tidy, EveryRuleRefusesAnExample) {
                          "toml::parse_file(f)",
                          "::usleep(1);",
                          "#include <ranges>",
-                         "std::ranges::unique(v);",
-                         "co_await x;",
                          "throw x;",
                          "#include \"../a.hpp\"",
                          "[=] {}"};

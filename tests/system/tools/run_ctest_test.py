@@ -14,7 +14,7 @@ SCRIPT = pathlib.Path(__file__).resolve().parents[3] / ".ci/run_ctest.py"
 RUN_TEST = SCRIPT.with_name("run_test.py")
 PROJECT = {
     "CMakeLists.txt": """
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(skips CXX)
 enable_testing()
 find_package(GTest REQUIRED)
