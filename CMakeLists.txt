@@ -62,6 +62,8 @@ if(NOT CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64" OR NOT CMAKE_CXX_COMPILER_VERSIO
   target_compile_options(hearth_warnings INTERFACE -Wno-error)
 endif()
 
+# Only some builds of GCC ask for these. A home saves its index only if its program has a build id.
+add_link_options(LINKER:--build-id LINKER:--as-needed)
 find_program(HEARTH_LLD ld.lld)
 if(HEARTH_LLD)  # A fifth of the time of the default linker.
   add_link_options(-fuse-ld=lld)
