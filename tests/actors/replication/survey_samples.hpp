@@ -60,7 +60,7 @@ class SurveySample {
   /// It neither answers nor follows any more.
   void kill(std::uint8_t number) {
     survey_.directories.at(number - 1U).replica.reset();
-    if (number != 1) {
+    if (survey_.directories.front().replica) {
       for (auto& each : replica(1).followers) {
         each.silent_ms = each.node == directory_of(number) ? 60'000 : each.silent_ms;
       }
