@@ -446,12 +446,13 @@ Result<ItemsPage> PersonalLibrary::import_nfo_marks(const ImportNfoMarks& wanted
                        stated.position_ms, stated.rating, stated.rating != 0},
                       now_ms, items, events.back().marks);
   }
-  const bool changes_nothing = wanted.is_preview || view.personal().has_applied(id);
+  if (wanted.is_preview || view.personal().has_applied(id)) {
+    return page;
+  }
+  std::erase_if(events, [](const MarksImported& event) { return event.marks.empty(); });
   for (const auto& event : events) {
-    if (!changes_nothing && !event.marks.empty()) {
-      HEARTH_TRY(
-          record({caller.account, now_ms, event, id, 0, {applied_stamp(id, now_ms)}}, items, step));
-    }
+    HEARTH_TRY(
+        record({caller.account, now_ms, event, id, 0, {applied_stamp(id, now_ms)}}, items, step));
   }
   return page;
 }

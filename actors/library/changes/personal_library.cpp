@@ -234,33 +234,36 @@ Result<ItemsPage> PersonalLibrary::make_change(const PersonalChange& wanted,
     return make_change(renamed, caller, step);
   }
   const bool drops_missing = wanted.is<RemoveFavourite>() && items.find_missing(wanted.target());
-  if (!view.personal().has_applied(wanted.id)) {
-    for (const auto& [other, change] : forgetting_at_tvs(wanted, caller, log_.accounts())) {
-      HEARTH_TRY(make_change(change, {LibraryScope::all(), other, caller.now}, step));
-    }
-    HEARTH_TRY_VALUE(decision,
-                     decide_first_record(wanted, drops_missing, caller, step.index, items));
-    if (!decision) {
-      return step.index.show({subject_of(wanted)}, view);
-    }
-    const auto& event = decision->event;
-    const auto renamed_rules = rules_after_rename(event, caller.family, items);
-    HEARTH_TRY(record(event, items, step));
-    for (const auto& edit : renamed_rules) {
-      static_cast<void>(record(edit, items, step));
-    }
-    for (const auto& other : positions_in_other_versions(event, items)) {
-      static_cast<void>(record(other, items, step));
-    }
-    for (const auto& further : {decision->unhiding, queue_after_undo(wanted, items)}) {
-      if (further) {
-        static_cast<void>(make_change(*further, caller, step));
-      }
+  const auto answer = [&]() -> Result<ItemsPage> {
+    return wanted.is<DeletePlaylist, ForgetHistory>() || drops_missing
+               ? ItemsPage{}
+               : step.index.show({subject_of(wanted)}, view_for(caller, step.catalogue));
+  };
+  if (view.personal().has_applied(wanted.id)) {
+    return answer();
+  }
+  for (const auto& [other, change] : forgetting_at_tvs(wanted, caller, log_.accounts())) {
+    HEARTH_TRY(make_change(change, {LibraryScope::all(), other, caller.now}, step));
+  }
+  HEARTH_TRY_VALUE(decision, decide_first_record(wanted, drops_missing, caller, step.index, items));
+  if (!decision) {
+    return step.index.show({subject_of(wanted)}, view);
+  }
+  const auto& event = decision->event;
+  const auto renamed_rules = rules_after_rename(event, caller.family, items);
+  HEARTH_TRY(record(event, items, step));
+  for (const auto& edit : renamed_rules) {
+    static_cast<void>(record(edit, items, step));
+  }
+  for (const auto& other : positions_in_other_versions(event, items)) {
+    static_cast<void>(record(other, items, step));
+  }
+  for (const auto& further : {decision->unhiding, queue_after_undo(wanted, items)}) {
+    if (further) {
+      static_cast<void>(make_change(*further, caller, step));
     }
   }
-  return wanted.is<DeletePlaylist, ForgetHistory>() || drops_missing
-             ? ItemsPage{}
-             : step.index.show({subject_of(wanted)}, view_for(caller, step.catalogue));
+  return answer();
 }
 
 Result<void> PersonalLibrary::record(const PersonalChanged& event, const LibraryItems& items,

@@ -40,13 +40,15 @@ bool is_photo_album(const LibraryItems& items, Ref ref) {
   for (const auto* store : {&items.store(), items.view().known()}) {
     bool has_slide = false;
     for (const auto& id : items.playlist(ref).items) {
-      if (const auto slot = store == nullptr ? no_slot : store->find(id); slot != no_slot) {
-        const auto& file = store->at(slot);
-        if (file.kind != ItemKind::image && film_facts(file).role != VideoRole::clip) {
-          return false;
-        }
-        has_slide = true;
+      const auto slot = store == nullptr ? no_slot : store->find(id);
+      if (slot == no_slot) {
+        continue;
       }
+      const auto& file = store->at(slot);
+      if (file.kind != ItemKind::image && film_facts(file).role != VideoRole::clip) {
+        return false;
+      }
+      has_slide = true;
     }
     if (has_slide) {
       return true;

@@ -138,7 +138,7 @@ class TsFormat final : public SegmentFormat {
 
   void write(const SampleBatch& batch, Bytes& to) override {
     // A packet's header takes a 47th of it, and the last packet of each frame is padded.
-    std::size_t bytes = 4 * continuity_period * ts_packet_bytes;
+    std::size_t bytes = 4 * ts_packet_bytes * continuity_period;
     for (const auto track : {batch.pictures, batch.sounds}) {
       for (const auto& sample : track) {
         bytes += sample.data.size() + sample.data.size() / 46 + 2 * ts_packet_bytes;
