@@ -117,13 +117,15 @@ test("a file that has changed is fetched anew, and one that is gone can be remov
   );
 });
 
-longTest("the app's copy follows an upgrade", async () => {
+longTest("the app's copy is made after a first try has failed, and follows an upgrade", async () => {
   // This front passes the app on with the name of a release in it.
   let release = "first";
+  let refusals = 2;
   const pem = readFileSync(site.key);
   const front = createServer({ key: pem, cert: pem }, ({ url = "/" }, response) => {
     response.setHeader("Hearth-Answer", "1");
     if (url.startsWith("/api/")) return void response.end('{"signedIn": false}');
+    if (url === "/icon-512.png" && refusals-- > 0) return void response.writeHead(502).end();
     void fetch(gateway + url, { headers: { Authorization: `Bearer ${token}` } }).then(
       async (file) => {
         response.writeHead(file.status, { "Content-Type": file.headers.get("Content-Type") ?? "" });

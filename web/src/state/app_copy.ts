@@ -25,6 +25,13 @@ export function keepAppCopy(isBusy: () => boolean): void {
       .then((registration) => registration.update())
       .catch(() => {});
   };
+  // A cut line ends a copy, and may be back before the page has noticed it.
+  const tryAgain = (afterMs: number) =>
+    setTimeout(() => {
+      if (workers.controller) return;
+      update();
+      tryAgain(2 * afterMs);
+    }, afterMs);
   addEventListener("pointerdown", touch, { once: true });
   addEventListener("keydown", touch, { once: true });
   workers.addEventListener("controllerchange", () => {
@@ -33,5 +40,6 @@ export function keepAppCopy(isBusy: () => boolean): void {
     controller = workers.controller;
   });
   setTimeout(() => isOffline.subscribe(update), controller ? 0 : firstCopyAfterMs);
+  tryAgain(2 * firstCopyAfterMs);
   document.addEventListener("visibilitychange", update);
 }
