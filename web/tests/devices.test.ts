@@ -16,6 +16,7 @@ import {
   inBrowser,
   pages,
   phone,
+  readFilmPlace,
   readHome,
   readHomeQueue,
 } from "./devices_site";
@@ -72,10 +73,18 @@ const commonSteps = (openable: PageName[]): Record<string, Step> => ({
       (_, device) => () => openPage(device, page),
     ]),
   ),
-  reloads: (_, device) => async () => {
+  reloads: (model, device) => async () => {
+    const before = await readFilmPlace();
     await device.browser.page.reload({ waitUntil: "domcontentloaded" });
     await device.browser.page.locator(".shell").waitFor({ state: "attached" });
     for (const playing of [device.queue, device.film]) if (playing) playing.isPaused = true;
+    if (device.film) Object.assign(device.film, model.chosen);
+    if (device.film && model.lastWatcher !== device) {
+      // The page shows the home's place, which the other player may have saved anew meanwhile.
+      const after = await readFilmPlace();
+      const at = Date.now() - 1000 * Math.abs(after - before);
+      device.film.place = { seconds: Math.min(before, after), at };
+    }
     device.mustKnow = "all";
   },
   "waits 20 s": (model, device) => device.browser === phone && (() => wait(model)),

@@ -46,6 +46,10 @@ export interface Model {
   saved?: { queue: Playing; from?: Device };
   /** The device whose own queue was used last. */
   lastUsed?: Device;
+  /** The device that last played or moved the film, by itself or on the TV. */
+  lastWatcher?: Device;
+  /** The tracks that were chosen last, which the home remembers. */
+  chosen?: Pick<Playing, "sound" | "subtitles">;
   tv?: { playing: Playing; from: Device };
 }
 

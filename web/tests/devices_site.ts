@@ -154,6 +154,9 @@ export async function readHomeQueue(): Promise<Shown> {
   return { titles: titlesOf(items), index, seconds: positionMs / 1000 };
 }
 
+export const readFilmPlace = async (): Promise<number> =>
+  ((await api(`items/${film.id}`)).positionMs ?? 0) / 1000;
+
 /** Gives the home and the TV the state with which every seed begins. */
 export async function furnish(): Promise<void> {
   const idOf = (title: string) => songs.find((one) => one.title === title)?.id ?? assert.fail();

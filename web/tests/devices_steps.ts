@@ -127,6 +127,7 @@ function mayPlay(model: Model, device: Device): boolean {
 function play(model: Model, device: Device, parts: Partial<Playing>, isNew = false): void {
   const blank = { titles: [], index: 0, isShuffled: false, isPaused: false, place: placeAt(0) };
   const playing = { ...(isNew ? blank : playingOn(model, device)), ...parts } as Playing;
+  if (playing.isFilm) model.lastWatcher = device;
   if (model.tv) model.tv.playing = playing;
   else if (playing.isFilm) device.film = playing;
   else device.queue = playing;
@@ -142,6 +143,10 @@ const onList =
     (isOnline(device) || device.page !== "the playlist") &&
     (() => deed(model, device, listedOn(device)));
 
+function noteTracks(model: Model, { sound, subtitles }: Partial<Playing>): void {
+  model.chosen = { ...model.chosen, ...(sound && { sound }), ...(subtitles && { subtitles }) };
+}
+
 type Fits = (now: Playing) => unknown;
 type PlayerDeed = (device: Device, now: Playing) => Promise<Partial<Playing>>;
 
@@ -154,6 +159,7 @@ const inPlayer =
     return async () => {
       await inBrowser(device.browser, "openPlayer");
       const parts = await deed(device, now);
+      noteTracks(model, parts);
       play(model, device, parts);
       return JSON.stringify({ ...parts, place: parts.place?.seconds });
     };
@@ -166,6 +172,7 @@ const onTv =
     if (!now || !fits(now)) return false;
     return async () => {
       const parts = await deed(now);
+      noteTracks(model, parts);
       play(model, device, parts);
       return JSON.stringify({ ...parts, place: undefined });
     };
