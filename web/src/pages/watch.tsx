@@ -21,6 +21,7 @@ import { hasVolume } from "../browser/volume";
 import { isOffline, withQuery } from "../requests/client";
 import { fetchItem } from "../requests/library";
 import type { Item } from "../api/types";
+import { subtitlesOf } from "../text/film_format";
 import { about } from "../text/format";
 import { useLoad } from "../ui/use_load";
 import { dialogs } from "../items/menu";
@@ -28,6 +29,7 @@ import { disconnect } from "../player/choice";
 import { playRemotely } from "../player/commands";
 import { notice } from "../state/notices";
 import { skipAt, type Skip } from "../play_rules/evening";
+import type { Tracks } from "../play_rules/playing";
 import type { Film } from "../player/film";
 import { useBedtime, type Halt } from "../player/film_bedtime";
 import { Chapters } from "../player_controls/film_chapters";
@@ -193,7 +195,17 @@ async function latestPlace(film: Film, item: Item, wasPaused: boolean): Promise<
   return Math.max(film.position, onTv, savedMs / 1000);
 }
 
-/** The film goes on at the same place on a TV, with the tracks that the person has chosen. */
+/** Those that play, even if another device has chosen others since. Versions differ in theirs. */
+function tracksOf(film: Film, item: Item): Tracks {
+  const [{ plan }, choices] = [film.status.peek(), film.choices.peek()];
+  if (!plan || item.versions) return choices;
+  const subtitle = choices.subtitle ?? plan.subtitles?.track;
+  const isForced = choices.subtitle === undefined && subtitlesOf(item)[subtitle ?? -1]?.forced;
+  const forcedOnly = choices.forcedOnly || subtitle === undefined || isForced;
+  return { sound: choices.sound ?? plan.sound?.track, subtitle, forcedOnly };
+}
+
+/** The film goes on at the same place on a TV, with the same tracks. */
 async function moveToTv(film: Film, item: Item): Promise<void> {
   const wasPaused = !film.shouldPlay;
   video.pause();
@@ -202,7 +214,7 @@ async function moveToTv(film: Film, item: Item): Promise<void> {
     const seconds = Math.max(0, Math.min(place, film.duration - 1));
     await playRemotely(
       item,
-      wishFor({ seconds, isPaused: wasPaused, tracks: film.choices.peek() }),
+      wishFor({ seconds, isPaused: wasPaused, tracks: tracksOf(film, item) }),
     );
   } catch (error) {
     if (!wasPaused) togglePause();
