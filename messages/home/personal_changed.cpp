@@ -42,9 +42,9 @@ PersonalEvent event_of_action(const ChangePersonal& wire) {
     return NothingChanged{};
   }
   return std::visit(
-      []<class Command>(Command command) -> PersonalEvent {
+      []<class Command>(Command&& command) -> PersonalEvent {
         if constexpr (LoggedCommand<Command>) {
-          return command;
+          return std::forward<Command>(command);
         } else {
           return NothingChanged{};
         }

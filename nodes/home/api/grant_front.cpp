@@ -169,8 +169,8 @@ void GrantFront::open_link(const std::string& token, const http::ExchangePtr& ex
       exchange->respond(std::move(page));
     } else if (!verified) {
       exchange->respond(link_problem(verified.error()));
-    } else if (has_waited ||
-               !watch_link(loop_, context_.library, verified.value(), token, exchange,
+    } else if (has_waited || exchange->request().path != "/api/v1/shared/" + token ||
+               !watch_link(loop_, context_.library, verified.value(), exchange,
                            [this, token, exchange] { open_link(token, exchange, true); })) {
       serve(verified.value(), token, exchange);
     }

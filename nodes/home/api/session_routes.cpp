@@ -322,9 +322,9 @@ bool watch_login(http::EventLoop& loop, media::MediaSource& library, const Verif
 }
 
 bool watch_link(http::EventLoop& loop, media::MediaSource& library, const Verified& link,
-                const std::string& token, const http::ExchangePtr& exchange,
-                const std::function<void()>& then) {
-  if (link.shown.grants.empty() || !waiting_query(exchange->request(), "/api/v1/shared/" + token)) {
+                const http::ExchangePtr& exchange, const std::function<void()>& then) {
+  const auto& request = exchange->request();
+  if (link.shown.grants.empty() || !waiting_query(request, request.path)) {
     return false;
   }
   exchange->mark_authenticated();

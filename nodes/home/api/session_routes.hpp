@@ -37,8 +37,8 @@ void add_sign_in_routes(http::Router& router, CredentialCheck& check,
 
 /// Likewise for GET /api/v1/shared/TOKEN?wait=1, which `then` answers when the wait is over.
 [[nodiscard]] bool watch_link(http::EventLoop& loop, media::MediaSource& library,
-                              const Verified& link, const std::string& token,
-                              const http::ExchangePtr& exchange, const std::function<void()>& then);
+                              const Verified& link, const http::ExchangePtr& exchange,
+                              const std::function<void()>& then);
 
 /// Returns the value of the request's login cookie. At a LAN address, it is the one for `home`.
 [[nodiscard]] std::optional<std::string> login_cookie(const http::Request& request,

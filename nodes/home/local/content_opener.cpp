@@ -189,11 +189,12 @@ std::shared_ptr<const void> ContentOpener::open(ContentOrder order) {
     impl_->use()->served.add(held);
     held->done = [use = impl_->use(), plays = is_sound_or_film(*held),
                   done = std::move(held->done)](Result<OpenedContent> opened) {
-      if (opened && opened.value().content) {
-        use->served.add(opened.value().content);
-        if (plays) {
-          use->played.add(opened.value().content);
-        }
+      const auto content = opened ? opened.value().content : nullptr;
+      if (content) {
+        use->served.add(content);
+      }
+      if (content && plays) {
+        use->played.add(content);
       }
       done(std::move(opened));
     };
