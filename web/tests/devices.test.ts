@@ -169,7 +169,11 @@ async function run(seed: number, story: string[]): Promise<void> {
     const { device, name, deed } = pick(some.length > 0 ? some : possible(model, common));
     const loses = (name in marks || name in playlists) && isOnline(device) && draw() < 0.3;
     story.push(`${model.step}. The ${device.name} ${name}`);
-    if (!model.devices.every(isOnline)) await leap();
+    if (!model.devices.every(isOnline)) {
+      await leap();
+      // The TV has not played on meanwhile, which its remote control learns from the next report.
+      if (model.tv) await check(model, [model.tv.from]);
+    }
     const told = await (loses ? loseAnswers(model, device, deed) : deed());
     if (told) story.push(`${story.pop()}: ${told}`);
     await inBrowser(device.browser, "closeDialogs");
