@@ -146,7 +146,7 @@ test("a film that the visitor has paused is not said to have played on", async (
   await plays(page, 1, "#film");
   await page.locator("#film").evaluate((film: HTMLVideoElement) => film.pause());
   await button(page, /^Lose (the|a) region/).click();
-  await says(page, /The film was not playing|The film did not pause/);
+  await says(page, "The film was not playing");
   assert.doesNotMatch(await page.innerText("#measured"), /did not pause/);
   await button(page, "Bring everything back").click();
   await says(page, "finds nothing wrong");
