@@ -46,6 +46,13 @@ const topics: Topic[] = [
 /** The clocks leap while a line is cut, so that the order of two changes is never in doubt. */
 const leap = () => passTenMinutes([phone, computer]);
 
+/** As after a sleep, the page asks the TV, whose clock has not leapt, where it is. */
+async function wake({ browser }: Device): Promise<void> {
+  const reported = browser.page.waitForResponse(/\/renderers\/\w+\?after=0$/);
+  await browser.page.evaluate(() => document.dispatchEvent(new Event("visibilitychange")));
+  await (await reported).finished();
+}
+
 async function wait(model: Model): Promise<void> {
   // The device that plays saves its place first.
   const { devices, lastUsed } = model;
@@ -171,8 +178,7 @@ async function run(seed: number, story: string[]): Promise<void> {
     story.push(`${model.step}. The ${device.name} ${name}`);
     if (!model.devices.every(isOnline)) {
       await leap();
-      // The TV has not played on meanwhile, which its remote control learns from the next report.
-      if (model.tv) await check(model, [model.tv.from]);
+      if (model.tv) await wake(model.tv.from);
     }
     const told = await (loses ? loseAnswers(model, device, deed) : deed());
     if (told) story.push(`${story.pop()}: ${told}`);
