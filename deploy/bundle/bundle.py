@@ -1,7 +1,7 @@
 """Makes an installation of Hearth relocatable, by adding everything that it needs but glibc.
 
 The parts come from the Debian packages of a root, which may have a foreign architecture: nothing
-of it is run. Only the runtime libraries of a native build are those of its compiler.
+of it is run. A native build takes libstdc++ and libgcc from its compiler instead.
 Prints the oldest glibc version with which the tree works.
 """
 
@@ -22,7 +22,7 @@ MODULES = ("vips-modules-*/vips-heif.so",)
 HEIF_DECODERS = ("libheif/plugins/libheif-libde265.so", "libheif/plugins/libheif-dav1d.so")
 # One header of each library that is compiled into Hearth's programs.
 HEADERS = ("boost/version.hpp", "CLI/CLI.hpp", "nlohmann/json.hpp", "range/v3/version.hpp")
-# A compiler that is newer than Debian's has its own. Debian's packages have their licence.
+# The compiler's libraries, each with the Debian package from which its licence text is taken.
 RUNTIME = {"libstdc++.so.6": "libstdc++6", "libgcc_s.so.1": "libgcc-s1"}
 # The reference BLAS comes first, because the root's alternatives may lead to a far bigger one.
 LIBRARY_FOLDERS = ("blas", "lapack", ".", "pulseaudio")

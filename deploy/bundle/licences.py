@@ -8,7 +8,7 @@ from urllib.parse import quote
 
 from debian_packages import Package, Source
 
-GCC_SOURCE = "gcc"  # Debian's source packages of it have a version in their name.
+GCC_SOURCE = "gcc"  # Marks a part that comes from GCC's own release, and not from Debian.
 HEADING = """\
 # Bundled parts
 
