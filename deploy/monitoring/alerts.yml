@@ -66,18 +66,29 @@ groups:
             and on (instance) hearth_build_info{role="directory"}) == 0
 
       # An edge with a fault still counts while it is only late, or while it serves phones well.
+      - record: instance:hearth_edge_serves
+        expr: |
+          instance:hearth_steady{role="edge"}
+          unless on (instance) hearth_health_check_ok{check="super_peers"} == 0
+          unless on (instance) (
+            hearth_health_check_ok{check="serving"} == 0
+            unless on (instance) hearth_edge_late == 1
+            unless on (instance) (
+              rate(hearth_request_duration_seconds_bucket{le="1.5"}[1m]) > 0
+              and on (instance) hearth_health_check_ok{check="requests"} == 1))
+
       - record: environment:hearth_edges:missing
         expr: |
           count by (environment) (max_over_time(hearth_build_info{role="edge"}[6h]))
-          unless count by (environment) (
-            instance:hearth_steady{role="edge"}
-            unless on (instance) hearth_health_check_ok{check="super_peers"} == 0
-            unless on (instance) (
-              hearth_health_check_ok{check="serving"} == 0
-              unless on (instance) hearth_edge_late == 1
-              unless on (instance) (
-                rate(hearth_request_duration_seconds_bucket{le="1.5"}[1m]) > 0
-                and on (instance) hearth_health_check_ok{check="requests"} == 1)))
+          unless count by (environment) (instance:hearth_edge_serves)
+
+      # An edge that is no target any more was removed on purpose, and does not count.
+      - record: environment:hearth_most_edges:missing
+        expr: |
+          count by (environment) (
+            up and on (instance) max_over_time(hearth_build_info{role="edge"}[6h])
+            unless on (instance) instance:hearth_edge_serves)
+          > count by (environment) (instance:hearth_edge_serves)
 
       - record: environment:hearth_quorum:missing
         expr: |
@@ -177,6 +188,13 @@ groups:
         annotations:
           summary: "Every edge is down, keeps restarting, or is cut off from the servers."
           runbook: docs/operating/alerts.md#hearthnoedge
+
+      - alert: HearthMostEdgesFail
+        expr: count_over_time(environment:hearth_most_edges:missing[2m:15s]) >= 4
+        labels: {severity: critical}
+        annotations:
+          summary: "Most edges are down or cut off from the servers, and DNS may still name them."
+          runbook: docs/operating/alerts.md#hearthmostedgesfail
 
       - alert: HearthHomesShutOut
         expr: environment:hearth_homes:shut_out

@@ -509,6 +509,31 @@ tests:
               summary: "Every edge is down, keeps restarting, or is cut off from the servers."
               runbook: docs/operating/alerts.md#hearthnoedge
 
+  # Two edges are removed on purpose. Of the other three, one is cut off, and later one goes down.
+  - interval: 15s
+    input_series:
+      - {series: 'up{instance="a"}', values: "1x40"}
+      - {series: 'hearth_build_info{instance="a",role="edge"}', values: "1x40"}
+      - {series: 'up{instance="b"}', values: "1x40"}
+      - {series: 'hearth_build_info{instance="b",role="edge"}', values: "1x40"}
+      - {series: 'hearth_health_check_ok{instance="b",check="super_peers"}', values: "1x7 0x32"}
+      - {series: 'up{instance="c"}', values: "1x19 0x20"}
+      - {series: 'hearth_build_info{instance="c",role="edge"}', values: "1x19 stale"}
+      - {series: 'up{instance="d"}', values: "1x3 stale"}
+      - {series: 'hearth_build_info{instance="d",role="edge"}', values: "1x3 stale"}
+      - {series: 'up{instance="e"}', values: "1x3 stale"}
+      - {series: 'hearth_build_info{instance="e",role="edge"}', values: "1x3 stale"}
+    alert_rule_test:
+      - {alertname: HearthMostEdgesFail, eval_time: 4m30s, exp_alerts: []}
+      - {alertname: HearthNoEdge, eval_time: 6m30s, exp_alerts: []}
+      - alertname: HearthMostEdgesFail
+        eval_time: 6m30s
+        exp_alerts:
+          - exp_labels: {severity: critical}
+            exp_annotations:
+              summary: "Most edges are down or cut off from the servers, and DNS may still name them."
+              runbook: docs/operating/alerts.md#hearthmostedgesfail
+
   # The only server of a region leaves on purpose.
   - interval: 15s
     input_series:

@@ -29,6 +29,7 @@ PROBE_WINDOW_S = 10
 # The role that an alert says is gone, and the kinds of request that suffer if its text is true.
 # Those of directories and super-peers also name the way between the two.
 ROLE_ALERTS = {"HearthNoEdge": ("edge", ["edge"]),
+               "HearthMostEdgesFail": ("edge", ["edge"]),
                "HearthNoDirectory": ("directory", PROBES),
                "HearthNoSuperPeer": ("super-peer", PROBES)}
 # A drill hands its series to the promtool on its PATH. This one keeps them, and judges nothing.
