@@ -22,7 +22,7 @@ hearth_layer(machines FOLDER actors
     directory/errand.cpp directory/errand_pages.cpp directory/group_accounts.cpp
     directory/group_claims.cpp directory/group_pages.cpp directory/group_pairing.cpp
     directory/group_shares.cpp directory/group_usage.cpp directory/pairing_book.cpp
-    directory/attachment_index.cpp
+    directory/attachment_index.cpp directory/history_book.cpp directory/support_queries.cpp
     directory/presence_table.cpp directory/recent_accounts.cpp directory/recent_view.cpp
     directory/service_agreement.cpp directory/service_view.cpp directory/share_book.cpp
     directory/usage_book.cpp directory/wake_rounds.cpp
@@ -136,6 +136,7 @@ hearth_layer(machines FOLDER actors
     directory/avatar_port.hpp directory/chain_rows.hpp directory/claim_book.hpp
     directory/directory_machine.hpp directory/edge_requests.hpp directory/erasure_book.hpp
     directory/errand.hpp directory/group_order.hpp directory/guess_limit.hpp directory/map_view.hpp
+    directory/history_book.hpp directory/support_queries.hpp
     directory/name_claims.hpp directory/pairing_book.hpp directory/password_port.hpp
     directory/attachment_index.hpp
     directory/presence_table.hpp directory/recent_accounts.hpp directory/recent_view.hpp

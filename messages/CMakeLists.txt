@@ -7,7 +7,7 @@ set(schemas
   schema/account_page.capnp schema/relay.capnp schema/replication.capnp schema/usage.capnp
   schema/library.capnp schema/personal.capnp schema/edge.capnp schema/access.capnp
   schema/fleet.capnp schema/path.capnp
-  schema/avatar.capnp schema/suspension.capnp schema/service.capnp)
+  schema/avatar.capnp schema/suspension.capnp schema/service.capnp schema/support.capnp)
 capnp_generate_cpp(schema_sources schema_headers ${schemas})
 
 # The codecs are generated from the schemas' annotations.
@@ -61,7 +61,7 @@ hearth_layer(messages FOLDER messages
     home/personal_wire.cpp
     edge/edge_codec.cpp edge/home_name.cpp seal/edge_permit.cpp edge/renewal_schedule.cpp
     home/access_codec.cpp seal/md5.cpp
-    directory/avatar_image.cpp directory/suspension_codec.cpp
+    directory/avatar_image.cpp directory/erasure_record.cpp directory/suspension_codec.cpp
     seal/join_token.cpp
     seal/node_list_rules.cpp seal/root_changes.cpp
     base/address_range.cpp home/path_codec.cpp home/path_beacon.cpp
@@ -103,7 +103,8 @@ hearth_layer(messages FOLDER messages
     home/cue_sheet.hpp base/overloaded.hpp base/shared_value.hpp base/special_members.hpp
     home/access_commands.hpp home/access_wire.hpp home/personal_commands.hpp home/personal_wire.hpp
     directory/avatar_image.hpp directory/avatar_messages.hpp directory/suspension_messages.hpp
-    directory/service_messages.hpp
+    directory/service_messages.hpp directory/change_author.hpp directory/erasure_record.hpp
+    directory/history_messages.hpp directory/support_messages.hpp
     fleet/fleet_messages.hpp fleet/roster_messages.hpp seal/join_token.hpp
     base/address_range.hpp home/path_messages.hpp home/path_beacon.hpp
     seal/aes_block.hpp

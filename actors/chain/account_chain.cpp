@@ -86,6 +86,9 @@ Result<void> AccountChain::require_manager(const NodeId& device) const {
 }
 
 Result<void> AccountChain::require_open() const {
+  if (state_.is_erased()) {
+    return Error{ErrorCode::account_suspended, "the operator has erased the account"};
+  }
   return state_.is_closed() ? Error{ErrorCode::account_closed, "the account was deleted"}
                             : Result<void>();
 }
@@ -268,6 +271,11 @@ Change AccountChain::remove(const NodeId& device) {
   const auto number = place->number;
   members_.erase(place);
   return {number, end_shares([&](const Share& share) { return share.granted.home == device; })};
+}
+
+Change AccountChain::erase() {
+  state_.enrolled = 0;
+  return close();
 }
 
 /// What is left is nobody's, and has no name.

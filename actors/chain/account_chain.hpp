@@ -48,6 +48,9 @@ class AccountChain {
   /// Takes over an event that was checked. Cannot fail.
   Change apply(const directory::ReadEvent& event);
 
+  /// Closes the account for an operator. The chain gets no event for it.
+  Change erase();
+
   /// An event that would come next.
   [[nodiscard]] directory::ChainEvent next(directory::ChainAction action,
                                            const SigningKey& signer) const;
@@ -56,7 +59,8 @@ class AccountChain {
   [[nodiscard]] Result<void> require_manager(const NodeId& device) const;
   /// Whether `key` may sign what comes next. Errors: `not_allowed`, `account_closed`.
   [[nodiscard]] Result<void> require_signer(const SigningKey& key) const;
-  /// Error: `account_closed`.
+  /// Errors: `account_closed`, or `account_suspended` if it was erased. A device that heard of a
+  /// closing would ask for its proof.
   [[nodiscard]] Result<void> require_open() const;
 
   /// The unrevoked device with this id, or null.

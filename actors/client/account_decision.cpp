@@ -128,16 +128,7 @@ class Decider {
     if (account == nullptr) {
       return in_no_account();
     }
-    const auto& state = account->state();
-    DevicesListed listed{state.account, state.length, {}, state.name, {}};
-    for (const auto& member : account->members()) {
-      listed.devices.push_back(member.device);
-      if (account->require_manager(member.id)) {
-        listed.signers.push_back(member.id);
-      }
-    }
-    listed.shares = account->shares();
-    return Result<AccountReply>(std::move(listed));
+    return Result<AccountReply>(devices_of(*account));
   }
 
   Decision on(const ListEvents& /*wish*/) const {
@@ -203,6 +194,19 @@ class Decider {
 };
 
 }  // namespace
+
+DevicesListed devices_of(const chain::AccountChain& account) {
+  const auto& state = account.state();
+  DevicesListed listed{state.account, state.length, {}, state.name, {}};
+  for (const auto& member : account.members()) {
+    listed.devices.push_back(member.device);
+    if (account.require_manager(member.id)) {
+      listed.signers.push_back(member.id);
+    }
+  }
+  listed.shares = account.shares();
+  return listed;
+}
 
 Decision decide(const Wish& wish, const chain::ChainFollower& known, const seal::Identity& self) {
   if (known.is_closed() && !std::holds_alternative<CloseAccount>(wish)) {

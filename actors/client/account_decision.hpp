@@ -12,6 +12,9 @@ namespace hearth::client {
 /// An event to be appended, signed; or the answer, where there is nothing to be done.
 using Decision = std::variant<directory::AppendEvent, Result<AccountReply>>;
 
+/// The answer to `ListDevices`.
+[[nodiscard]] DevicesListed devices_of(const chain::AccountChain& account);
+
 /// `known` is all that there is of the chain now; without a chain, this device is in no account.
 [[nodiscard]] Decision decide(const Wish& wish, const chain::ChainFollower& known,
                               const seal::Identity& self);

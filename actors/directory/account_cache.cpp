@@ -179,6 +179,14 @@ chain::Change AccountCache::apply(HeldAccount& held, const ReadEvent& event,
   return change;
 }
 
+chain::Change AccountCache::erase(HeldAccount& held, storage::Sequence written,
+                                  std::vector<storage::Row>& rows) {
+  held.written = written;
+  auto change = held.account.erase();
+  put_rows(held.account, change, rows);
+  return change;
+}
+
 void AccountCache::record(const HeldAccount& held, const RecordedEvent& event,
                           storage::Append& append) {
   const auto& state = held.account.state();

@@ -53,6 +53,10 @@ class AccountCache {
   chain::Change apply(HeldAccount& held, const ReadEvent& event, storage::Sequence written,
                       std::vector<storage::Row>& rows);
 
+  /// Likewise for an operator's erasure.
+  chain::Change erase(HeldAccount& held, storage::Sequence written,
+                      std::vector<storage::Row>& rows);
+
   /// Adds the row of `event`, the newest of `held`, and keeps the event until the log has it.
   void record(const HeldAccount& held, const RecordedEvent& event, storage::Append& append);
   [[nodiscard]] const PendingEvents& pending_events() const { return pending_events_; }

@@ -49,6 +49,7 @@ Effects<DerivePassword> AccountGroup::step(const LeadershipChanged& input, Insta
   read = read ? usage_.reset(*log_) : read;
   read = read ? suspensions_.reset(*log_) : read;
   read = read ? pages_.reset(*log_) : read;
+  read = read ? history_.reset(*log_) : read;
   if (read && config_.group == map_group) {
     read = pairings_.reset(*log_);
     const auto map = log_->row(map_stream, map_key);
@@ -157,7 +158,8 @@ Result<Envelope> AccountGroup::answer(const Delivered& input, Instant now, Appen
   }
   const auto& [asker, order, envelope, header] = request.value();
   const auto map = config_.map->get();
-  const bool is_ours = is_about_an_offer(header.kind, order.step)
+  const bool is_of_service = header.kind == RecordChange::kind && order.account.is_zero();
+  const bool is_ours = is_of_service || is_about_an_offer(header.kind, order.step)
                            ? config_.group == map_group
                            : map->group_of(order.bucket) == config_.group;
   if (!is_ours) {

@@ -9,6 +9,7 @@
 #include "actors/directory/account_pages.hpp"
 #include "actors/directory/claim_book.hpp"
 #include "actors/directory/erasure_book.hpp"
+#include "actors/directory/history_book.hpp"
 #include "actors/directory/map_view.hpp"
 #include "actors/directory/pairing_book.hpp"
 #include "actors/directory/password_port.hpp"
@@ -18,6 +19,7 @@
 #include "actors/directory/usage_book.hpp"
 #include "actors/runtime/clock.hpp"
 #include "actors/runtime/step.hpp"
+#include "messages/directory/erasure_record.hpp"
 #include "messages/envelope/codec.hpp"
 #include "messages/seal/identity.hpp"
 
@@ -64,6 +66,9 @@ class AccountGroup {
     std::size_t accounts_held = accounts_max;   ///< In memory, see `AccountCache`.
     std::uint64_t quota_bytes = 0;              ///< A month, of any account; 0: no limit.
     std::shared_ptr<ServiceView> service = {};  ///< The quota that it shows comes first.
+    /// Whether a key is a root key in force. Without it, no account is erased.
+    std::function<bool(const SigningKey&)> is_root = {};
+    Millis erasure_wait = suspension_before_erasure;
   };
 
   /// `clock` and the log outlive the machine.
@@ -145,7 +150,7 @@ class AccountGroup {
   void on_told(const ShareNews& news, const Envelope& answer, Appends& appends);
   Result<Accepted> hear_news(const Request& request, const ShareNews& news, Appends& appends);
 
-  // ---- usage ----
+  // ---- usage, and what operators order ----
 
   Result<std::optional<AccountUsage>> usage_of(const Request& request, const AccountId& account);
   Result<Accepted> take_bill(const Request& request, const ReportUsage& report, Appends& appends);
@@ -153,6 +158,11 @@ class AccountGroup {
                                   Appends& appends);
   Result<UsageShown> show_usage(const Request& request, const AccountQuota& question);
   [[nodiscard]] Result<UsageShown> standing_of(const AccountUsage& usage) const;
+  Result<Accepted> erase_account(const Request& request, const EraseAccount& order,
+                                 Appends& appends);
+  Result<Accepted> record_change(const Request& request, OperatorChange change, Appends& appends);
+  /// HOST:PORT of a listed server, or nothing.
+  [[nodiscard]] std::string address_of(const NodeId& server) const;
 
   // ---- pages; an empty envelope: the answer waits for a password's key ----
 
@@ -203,6 +213,7 @@ class AccountGroup {
   ErasureBook erasures_;                     ///< While we decide.
   UsageBook usage_;                          ///< While we decide.
   SuspensionBook suspensions_;               ///< While we decide.
+  HistoryBook history_;                      ///< While we decide.
   AccountPages pages_;                       ///< While we decide.
   std::map<std::uint64_t, Claim> asked_;     ///< By token: those that are being settled.
   std::map<std::uint64_t, ShareNews> told_;  ///< Likewise: news under way.

@@ -33,6 +33,10 @@ std::string account_key(const AccountId& account) {
   return row_key(bucket_of(account.view()), 'a', account.view());
 }
 
+std::string accounts_prefix(Bucket bucket) {
+  return row_key(bucket, 'a', {});
+}
+
 std::string member_key(const AccountId& account, std::uint32_t number) {
   return numbered(account_key(account), number);
 }
@@ -85,6 +89,11 @@ std::string held_claim_key(const ClaimKey& key) {
   return row_key(bucket_of(key.id.view()), 'h', {}) + text_of(key);
 }
 
+std::string held_devices_prefix(Bucket bucket, BytesView id_start) {
+  return row_key(bucket, 'h', {}) +
+         text_of({ClaimKind::device, {}}).substr(0, 1).append(id_start.begin(), id_start.end());
+}
+
 std::string open_claim_key(const ClaimKey& key) {
   return open_claim_prefix + text_of(key);
 }
@@ -114,6 +123,18 @@ std::string usage_key(const AccountId& account) {
 
 std::string page_key(const AccountId& account) {
   return row_key(bucket_of(account.view()), 'p', account.view());
+}
+
+std::string change_key(std::uint64_t number) {
+  return numbered("c", number);
+}
+
+std::string own_change_key(const AccountId& account) {
+  return row_key(bucket_of(account.view()), 'c', account.view());
+}
+
+std::string own_change_key(const AccountId& account, std::uint64_t number) {
+  return numbered(own_change_key(account), number);
 }
 
 }  // namespace hearth::directory

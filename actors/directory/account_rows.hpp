@@ -18,6 +18,9 @@
 //   u<account id>           AccountUsage; the bucket before it is the account's
 // and of their pages:
 //   p<account id>           AccountPage
+// and of the history:
+//   c<number>               OperatorChange; no bucket before it
+//   c<account id><number>   the same with its reason; the bucket before it is the account's
 // Numbers are big-endian, so that rows are in their order.
 
 #include "messages/base/ids.hpp"
@@ -33,6 +36,8 @@ namespace hearth::directory {
 
 /// Also what the keys of the account's devices and shares begin with.
 [[nodiscard]] std::string account_key(const AccountId& account);
+/// What `account_key` begins with for all accounts of `bucket`.
+[[nodiscard]] std::string accounts_prefix(Bucket bucket);
 [[nodiscard]] std::string member_key(const AccountId& account, std::uint32_t number);
 /// Precondition: `key` is of `member_key`, or as long.
 [[nodiscard]] std::uint32_t member_number_in(std::string_view key);
@@ -50,6 +55,8 @@ inline constexpr char erasure_prefix = 'z';
 [[nodiscard]] ClaimKey claim_on_device(const NodeId& device);
 [[nodiscard]] ClaimKey claim_on_recovery(const SigningKey& key);
 [[nodiscard]] std::string held_claim_key(const ClaimKey& key);
+/// What it begins with for the devices of `bucket` whose ids begin with `id_start`.
+[[nodiscard]] std::string held_devices_prefix(Bucket bucket, BytesView id_start);
 inline constexpr char open_claim_prefix = 'o';
 [[nodiscard]] std::string open_claim_key(const ClaimKey& key);
 [[nodiscard]] std::string refused_claim_key(const AccountId& account, const ClaimKey& key);
@@ -62,5 +69,10 @@ inline constexpr char untold_news_prefix = 'n';
 
 [[nodiscard]] std::string usage_key(const AccountId& account);
 [[nodiscard]] std::string page_key(const AccountId& account);
+
+[[nodiscard]] std::string change_key(std::uint64_t number);
+/// What the keys of all changes to the account begin with.
+[[nodiscard]] std::string own_change_key(const AccountId& account);
+[[nodiscard]] std::string own_change_key(const AccountId& account, std::uint64_t number);
 
 }  // namespace hearth::directory

@@ -19,7 +19,8 @@ struct Attachment {
   /// The number of the super-peer's last full report of its homes that confirmed this row. When a
   /// full report is complete, the rows with an older number are erased.
   std::uint32_t round = 0;
-  bool takes_name = false;
+  bool takes_name : 1 = false;
+  std::uint32_t release : 24 = 0;  ///< See `link::release_shift`. It fills the row's padding.
 };
 
 /// AttachmentIndex holds millions of (home, super-peer) connections, sorted by home id and then by

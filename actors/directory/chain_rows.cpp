@@ -50,6 +50,9 @@ Result<ChainPage> read_chain(const storage::LogReader& log, storage::StreamId st
                              const PendingEvents& pending) {
   const auto& account = state.account;
   ChainPage page{account, state.length, state.head, {}};
+  if (state.is_erased() && after != state.length) {
+    return Error{ErrorCode::account_suspended, "the operator has erased the account"};
+  }
   const auto known = state.is_closed() ? std::max(after, page.length - 1) : after;
   for (auto number = std::min(known, page.length) + 1;
        number <= page.length && page.events.size() < limits::chain_page; ++number) {
@@ -63,7 +66,7 @@ Result<ChainPage> read_chain(const storage::LogReader& log, storage::StreamId st
       if (!now) {
         return now.error();
       }
-      return now.value().head != page.head
+      return now.value() != state
                  ? read_chain(log, stream, now.value(), after)
                  : Error{ErrorCode::log_corrupt, "row of an account's event is missing"};
     }

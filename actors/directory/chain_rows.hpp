@@ -32,7 +32,8 @@ using PendingEvents = std::map<std::string, PendingEvent>;
     std::uint64_t number, const PendingEvents& pending = {});
 
 /// The page behind the event number `after`, as the rows have the chain: of a closed account its
-/// last event alone.
+/// last event alone. Of an erased account, only a device that has all events gets a page, without
+/// any. Its home thus never runs out of its offline grace. Others get `account_suspended`.
 [[nodiscard]] Result<ChainPage> read_chain(const storage::LogReader& log, storage::StreamId stream,
                                            const AccountId& account, std::uint64_t after);
 /// The same of an account whose state was read before. Where nothing is new, nothing is read.

@@ -184,6 +184,7 @@ Result<Envelope> DirectoryMachine::answer(const Delivered& input, Instant now,
   switch (header.value().kind) {
     case ReportPresence::kind: return answer_envelope(header.value(), on_report(input, now));
     case Forwarded::kind: return on_forwarded(input, now, effects);
+    case AskSupport::kind: return answer_envelope(header.value(), support(input, now));
     case CompareService::kind: {
       const auto taken = agreement_.take(input);
       review_service(now, effects);

@@ -163,6 +163,7 @@ class DirectoryMachine {
   Result<TicketIssued> issue_ticket(const chain::AccountChain& account, const Asker& asker,
                                     const RequestTicket& request, Instant now);
   [[nodiscard]] Result<void> check_quota(const NodeId& home);
+  [[nodiscard]] Result<SupportAnswered> support(const Delivered& input, Instant now);
   void wake_homes(const AccountId& id, Effects<Command>& effects);
 
   // ---- of other accounts ----

@@ -4,6 +4,7 @@
 #include "actors/directory/chain_rows.hpp"
 #include "actors/directory/directory_machine.hpp"
 #include "actors/directory/recent_view.hpp"
+#include "actors/directory/support_queries.hpp"
 #include "actors/runtime/answer_header.hpp"
 #include "messages/base/probe.hpp"
 #include "messages/seal/random.hpp"
@@ -152,6 +153,27 @@ Result<HomesListed> DirectoryMachine::list_homes(const chain::AccountChain& acco
   listed.length = account.state().length;
   const auto added = add_shared_homes(account.state().account, listed);
   return added ? Result<HomesListed>(std::move(listed)) : added.error();
+}
+
+Result<SupportAnswered> DirectoryMachine::support(const Delivered& input, Instant now) {
+  if (input.from != config_.self.id) {
+    return Error{ErrorCode::not_allowed, "only this directory's operator may ask"};
+  }
+  HEARTH_TRY_VALUE(request, unpack<AskSupport>(input.envelope));
+  const SupportQueries queries{
+      config_, presence_, agreement_.view().quota_bytes().value_or(config_.quota_bytes),
+      clock_.now(), [this](const chain::AccountChain& account) { return list_homes(account); }};
+  const bool is_stale = std::ranges::any_of(
+      config_.groups, [this, now](const auto& group) { return !is_recent(group.first, now); });
+  auto answered = queries.answer(request.question);
+  // Old rows do not show that an account is unknown.
+  if (!answered && answered.error().code == ErrorCode::account_unknown && is_stale) {
+    return Error{ErrorCode::no_quorum,
+                 "this directory knows no such account, but is not up to date: run `hearth cluster "
+                 "check`"};
+  }
+  HEARTH_TRY(answered);
+  return SupportAnswered{std::move(answered.value()), is_stale};
 }
 
 /// The homes of an account and those shared with it follow its chain. They are woken before an

@@ -112,6 +112,9 @@ Result<ChainPage> DirectoryMachine::fetch_other(const chain::AccountChain& accou
   if (!other.value() || !is_shared()) {
     return no_account();
   }
+  if (other.value()->state().is_erased()) {
+    return Error{ErrorCode::account_closed, "the account was erased"};  // Its guests are cut off.
+  }
   return read_chain(*config_.groups.at(group).rows, AccountGroup::stream, request.account,
                     request.after);
 }

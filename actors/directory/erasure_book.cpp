@@ -4,6 +4,7 @@
 #include "actors/directory/account_pages.hpp"
 #include "actors/directory/account_rows.hpp"
 #include "actors/directory/chain_rows.hpp"
+#include "actors/directory/history_book.hpp"
 #include "actors/directory/share_book.hpp"
 #include "actors/directory/suspension_book.hpp"
 #include "actors/directory/usage_book.hpp"
@@ -19,6 +20,7 @@ std::vector<RowRange> erased_with(const AccountId& account) {
           {ShareBook::stream, heard_news_key(account)},
           {UsageBook::stream, usage_key(account)},
           {SuspensionBook::stream, suspension_key(account)},
+          {HistoryBook::of_accounts, own_change_key(account)},
           {AccountPages::stream, page_key(account)}};
 }
 
@@ -80,8 +82,10 @@ bool ErasureBook::erase_some(const AccountId& account, Erased& erased) const {
   }
   const auto tombstone = account_key(account);
   const auto closing = event_key(account, state.value().length);
+  // The homes of an erased account go on calling, and super-peers must go on refusing them.
+  const auto suspension = state.value().is_erased() ? suspension_key(account) : "";
   const auto erase = [&](storage::StreamId stream, std::string_view key) -> Result<void> {
-    if (key != tombstone && key != closing) {
+    if (key != tombstone && key != closing && key != suspension) {
       erased.add(stream, std::string(key));
     }
     return erased.count < rows_at_once_max ? Result<void>() : Error{};  // enough

@@ -66,8 +66,25 @@ Errand::Next Errand::begin(const Known& known, const Signs& signs) {
   if (is_about_a_page(kind)) {
     return begin_at_page(known);
   }
+  if (kind == EraseAccount::kind || kind == RecordChange::kind) {
+    return begin_for_operator();
+  }
   const bool is_of_usage = kind == ReportUsage::kind || kind == AccountQuota::kind;
   return is_of_usage ? begin_usage(known) : look_up(known);
+}
+
+/// The map's group records the changes that concern no account.
+Errand::Next Errand::begin_for_operator() {
+  if (const auto erasure = unpack<EraseAccount>(question_.envelope)) {
+    account_ = erasure.value().account;
+    return at_account();
+  }
+  const auto record = unpack<RecordChange>(question_.envelope);
+  if (!record) {
+    return record.error();
+  }
+  account_ = record.value().change.account;
+  return account_.is_zero() ? ask_offer(ForwardStep::whole, Stage::whole) : at_account();
 }
 
 /// A super-peer says whose the bill is; an operator, who is meant; a device means its own account.

@@ -13,6 +13,7 @@
 //   show      whose is who asks? | check | look at the offer, or refuse it
 //   quota     whose is the name, or who asks? | do it
 //   usage     do it: a bill says itself whose it is
+//   erase     do it: the order names its account, and so does an entry for the history
 //   log in    with a password: whose is the name? nobody's: at an account that is none | do it
 //   others    whose is who asks? | do it
 //
@@ -82,6 +83,7 @@ class Errand {
 
   [[nodiscard]] Next begin_append(const Known& known, const Signs& signs);
   [[nodiscard]] Next begin_opening(const SignedEvent& event);
+  [[nodiscard]] Next begin_for_operator();
   [[nodiscard]] Next begin_usage(const Known& known);
   [[nodiscard]] Next begin_at_page(const Known& known);
   [[nodiscard]] Next at_no_account();

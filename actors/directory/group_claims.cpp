@@ -49,6 +49,12 @@ Result<Envelope> AccountGroup::decide_claim(const Request& request, Instant now,
     case AccountQuota::kind:
       return with(std::type_identity<AccountQuota>{},
                   [&](const auto& m) { return change_quota(request, m, appends); });
+    case EraseAccount::kind:
+      return with(std::type_identity<EraseAccount>{},
+                  [&](const auto& m) { return erase_account(request, m, appends); });
+    case RecordChange::kind:
+      return with(std::type_identity<RecordChange>{},
+                  [&](const auto& m) { return record_change(request, m.change, appends); });
     default: return Error{ErrorCode::message_malformed, "not for a group of accounts"};
   }
 }

@@ -39,7 +39,8 @@ PresenceTable::Outcome PresenceTable::report(const NodeId& super_peer, const Rep
     departed_.insert_or_assign(home, now + expected_back);
   }
   for (std::size_t i = 0; i < report.arrivals.size(); ++i) {
-    arrive(entry, report.arrivals[i], i < report.takes_name.size() && report.takes_name[i]);
+    arrive(entry, report.arrivals[i], i < report.takes_name.size() && report.takes_name[i],
+           i < report.releases.size() ? report.releases[i] : 0);
   }
   HEARTH_INVARIANT(known.in_round <= known.digest.count);
   if (known.telling && report.arrivals.size() < part_size_) {
@@ -54,7 +55,8 @@ PresenceTable::Outcome PresenceTable::report(const NodeId& super_peer, const Rep
   return Outcome::taken;
 }
 
-void PresenceTable::arrive(KnownSuperPeer& known, const NodeId& home, bool takes_name) {
+void PresenceTable::arrive(KnownSuperPeer& known, const NodeId& home, bool takes_name,
+                           std::uint32_t release) {
   auto& [id, super_peer] = known;
   const auto [row, is_new] = attached_.find_or_add(home, &id);
   if (!is_new) {
@@ -63,6 +65,7 @@ void PresenceTable::arrive(KnownSuperPeer& known, const NodeId& home, bool takes
   super_peer.in_round += is_new || row->round != super_peer.round ? 1U : 0U;
   row->round = super_peer.round;
   row->takes_name = takes_name;
+  row->release = release & 0xFF'FFFFU;
   super_peer.digest.add(home, takes_name);
 }
 
@@ -153,7 +156,15 @@ std::vector<NodeId> PresenceTable::super_peers_of(const NodeId& home) const {
 }
 
 bool PresenceTable::takes_name(const NodeId& home) const {
-  return std::ranges::any_of(attached_.of(home), &Attachment::takes_name);
+  return std::ranges::any_of(attached_.of(home), [](const auto& row) { return row.takes_name; });
+}
+
+std::uint32_t PresenceTable::release_of(const NodeId& home) const {
+  std::uint32_t release = 0;
+  for (const auto& row : attached_.of(home)) {
+    release = row.release == 0 ? release : row.release;
+  }
+  return release;
 }
 
 std::vector<NodeId> PresenceTable::homes_after(const NodeId& after, std::size_t count) const {

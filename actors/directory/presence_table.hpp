@@ -59,6 +59,9 @@ class PresenceTable {
   /// Whether a super-peer says that the short address of `home` is on.
   [[nodiscard]] bool takes_name(const NodeId& home) const;
 
+  /// The release of an attached `home`, or 0 if no super-peer has told it.
+  [[nodiscard]] std::uint32_t release_of(const NodeId& home) const;
+
   /// The home whose id begins with `label`, if it is attached or expected back.
   [[nodiscard]] std::optional<NodeId> home_with(const edge::HomeLabel& label) const;
 
@@ -87,7 +90,7 @@ class PresenceTable {
   };
   using KnownSuperPeer = std::map<NodeId, SuperPeer>::value_type;
 
-  void arrive(KnownSuperPeer& known, const NodeId& home, bool takes_name);
+  void arrive(KnownSuperPeer& known, const NodeId& home, bool takes_name, std::uint32_t release);
   void depart(KnownSuperPeer& known, const NodeId& home);
   void depart_all(KnownSuperPeer& known);
   static void begin_round(SuperPeer& super_peer);

@@ -132,7 +132,8 @@ bool ServiceAgreement::review(std::vector<seal::EdgePermit> edges, const seal::N
                               Instant now, std::vector<Tell>& tells) {
   const auto listed = static_cast<std::size_t>(std::ranges::count_if(
       nodes.nodes, [](const auto& node) { return node.role == Role::directory; }));
-  has_news_ = has_news_ || edges != edges_ || listed != listed_;
+  const bool is_new_list = std::exchange(list_version_, nodes.version()) != nodes.version();
+  has_news_ = has_news_ || edges != edges_ || listed != listed_ || is_new_list;
   listed_ = listed;
   edges_ = std::move(edges);
   const auto before = std::exchange(own_, view_->own());

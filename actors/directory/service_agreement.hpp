@@ -93,6 +93,7 @@ class ServiceAgreement {
   std::map<NodeId, Peer> peers_;
   std::vector<seal::EdgePermit> edges_;
   std::size_t listed_ = 1;  ///< Directories in the node list.
+  seal::NodeListVersion list_version_;
   std::optional<Proposal> proposal_;
   Instant proposed_at_{};
   Instant repeat_at_{};

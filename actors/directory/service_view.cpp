@@ -52,6 +52,12 @@ std::size_t ServiceView::homes_online() const {
   return homes_online_;
 }
 
+std::optional<seal::ListedNode> ServiceView::listed(const NodeId& server) const {
+  const auto held = hold();
+  const auto* node = state_.nodes.find(server);
+  return node == nullptr ? std::nullopt : std::optional(*node);
+}
+
 CompareService ServiceView::own() const {
   const auto held = hold();
   return own_;

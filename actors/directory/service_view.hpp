@@ -50,6 +50,8 @@ class ServiceView {
   [[nodiscard]] ServiceState state() const;
   [[nodiscard]] ServiceRecord record() const;
   [[nodiscard]] std::size_t homes_online() const;
+  /// Returns the entry of a server in the newest node list, or nothing.
+  [[nodiscard]] std::optional<seal::ListedNode> listed(const NodeId& server) const;
 
   /// Returns the agreed certificate policy, or this directory's own if none is agreed.
   [[nodiscard]] edge::CertificatePolicy certificates() const;

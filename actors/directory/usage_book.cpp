@@ -7,6 +7,8 @@
 #include <range/v3/algorithm/find_if.hpp>
 
 #include <algorithm>
+#include <map>
+#include <utility>
 
 namespace hearth::directory {
 
@@ -53,7 +55,8 @@ bool count_bill(const NodeId& super_peer, const UsageBill& bill, AccountUsage& u
     return false;
   }
   if (bill.number > last.number) {
-    last = {super_peer, bill.number, {}};
+    last.number = bill.number;
+    last.earlier += std::exchange(last.bytes, {});
   }
   const auto fresh = beyond(last.bytes, bill.bytes);
   HEARTH_PROBE(fresh == UsageBytes{}, "directory: a bill comes again");
@@ -66,6 +69,27 @@ bool count_bill(const NodeId& super_peer, const UsageBill& bill, AccountUsage& u
     usage.months.erase(usage.months.begin());
   }
   return true;
+}
+
+std::vector<RegionUsage> usage_by_region(const AccountUsage& usage) {
+  std::vector<RegionUsage> all;
+  for (const auto& month : usage.months) {
+    std::map<std::string, UsageBytes> regions;
+    UsageBytes placed;
+    for (const auto& bill : month.bills) {
+      for (const auto& bytes : {bill.earlier, bill.bytes}) {
+        regions[bill.region] += bytes;
+        placed += bytes;
+      }
+    }
+    regions[""] += beyond(placed, month.bytes);
+    for (const auto& [region, bytes] : regions) {
+      if (bytes != UsageBytes{}) {
+        all.push_back({month.month, region, bytes});
+      }
+    }
+  }
+  return all;
 }
 
 UsageShown shown_at(WallTime now, std::uint64_t quota_bytes, const AccountUsage& usage) {

@@ -5,14 +5,19 @@
 
 #include "actors/directory/account_rows.hpp"
 #include "actors/directory/rows_by_account.hpp"
+#include "messages/directory/support_messages.hpp"
 #include "messages/directory/usage_messages.hpp"
 
 #include <cstdint>
+#include <vector>
 
 namespace hearth::directory {
 
 /// Adds what is new in `bill` to the usage of its account. False: nothing is.
 [[nodiscard]] bool count_bill(const NodeId& super_peer, const UsageBill& bill, AccountUsage& usage);
+
+/// Each month's parts add up to its total. Bytes whose super-peer is not known have no region.
+[[nodiscard]] std::vector<RegionUsage> usage_by_region(const AccountUsage& usage);
 
 /// Of the month of `now`. `quota_bytes` is what accounts may use for which nothing else was said.
 [[nodiscard]] UsageShown shown_at(WallTime now, std::uint64_t quota_bytes,

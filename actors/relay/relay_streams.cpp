@@ -299,7 +299,17 @@ Result<void> RelayMachine::take_name(const Delivered& message) {
 
 void RelayMachine::report_presence(Instant now, Effects& out) {
   for (auto due = presence_.due(epoch_, now); !due.empty(); due = presence_.due(epoch_, now)) {
-    for (const auto& report : due) {
+    for (auto& report : due) {
+      auto& releases = report.message.releases;
+      for (const auto& id : report.message.arrivals) {
+        const auto* home = attached(id);
+        releases.push_back(home == nullptr ? 0
+                                           : static_cast<std::uint32_t>(home->info.features >>
+                                                                        link::release_shift));
+      }
+      if (std::ranges::count(releases, 0U) == std::ssize(releases)) {
+        releases.clear();
+      }
       ask(PresenceReport{report.to, now},
           {.to = report.to,
            .budget = Millis{4000},

@@ -5,6 +5,7 @@
 #include "messages/envelope/codec.hpp"
 
 #include <algorithm>
+#include <concepts>
 #include <utility>
 
 namespace hearth::replication {
@@ -32,6 +33,21 @@ Result<Message> message_in(const Result<Envelope>& answer) {
 template <class Message>
 OperatorAnswer answer_of(const Result<Message>& message) {
   return message ? OperatorAnswer{message.value()} : OperatorAnswer{message.error()};
+}
+
+template <class Order>
+concept IsAboutAccounts =
+    std::same_as<Order, directory::AccountQuota> || std::same_as<Order, directory::AskSupport> ||
+    std::same_as<Order, directory::RecordChange> || std::same_as<Order, directory::EraseAccount>;
+
+OperatorAnswer answer_about_accounts(const Result<Envelope>& answer) {
+  const auto header = answer ? header_of(answer.value()) : answer.error();
+  switch (header ? header.value().kind : MessageKind{}) {
+    case Accepted::kind: return {Accepted{}};
+    case directory::SupportAnswered::kind:
+      return answer_of(message_in<directory::SupportAnswered>(answer));
+    default: return answer_of(message_in<directory::UsageShown>(answer));
+  }
 }
 
 }  // namespace
@@ -107,10 +123,15 @@ OperatorDesk::Turn OperatorDesk::pass_on(std::uint64_t id, const ChangeMembers& 
   return turn;
 }
 
-OperatorDesk::Turn OperatorDesk::pass_on(std::uint64_t id, const directory::AccountQuota& change) {
-  Turn turn;
-  turn.asks.push_back(ask(change, {Purpose::quota, id, 0, {}, self_}, "accounts"));
-  return turn;
+std::optional<OperatorDesk::Turn> OperatorDesk::pass_on(const OperatorRequest& request) {
+  const auto to_accounts = [&](const auto& order) -> std::optional<Turn> {
+    if constexpr (IsAboutAccounts<std::remove_cvref_t<decltype(order)>>) {
+      return Turn{{ask(order, {Purpose::accounts, request.id, 0, {}, self_}, "accounts")}, {}, {}};
+    } else {
+      return std::nullopt;
+    }
+  };
+  return std::visit(to_accounts, request.order.what);
 }
 
 OperatorDesk::Turn OperatorDesk::seek_leader(GroupId group) {
@@ -142,9 +163,8 @@ OperatorDesk::Turn OperatorDesk::answered(const Answered& input) {
   if (purpose == Purpose::change) {
     turn.replies.push_back(
         {asked.mapped().id, answer_of(message_in<MembersProposed>(input.answer))});
-  } else if (purpose == Purpose::quota) {
-    turn.replies.push_back(
-        {asked.mapped().id, answer_of(message_in<directory::UsageShown>(input.answer))});
+  } else if (purpose == Purpose::accounts) {
+    turn.replies.push_back({asked.mapped().id, answer_about_accounts(input.answer)});
   } else {
     take_replica(asked.mapped(), input.answer, turn);
   }

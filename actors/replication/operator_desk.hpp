@@ -67,14 +67,15 @@ class OperatorDesk {
   [[nodiscard]] Turn survey(std::uint64_t id, const ReplicaDescribed& own);
   /// Hands a change on to `leader`, which is another directory.
   [[nodiscard]] Turn pass_on(std::uint64_t id, const ChangeMembers& change, const NodeId& leader);
-  /// Hands a change of a quota to the actor that knows whose group decides.
-  [[nodiscard]] Turn pass_on(std::uint64_t id, const directory::AccountQuota& change);
+  /// Hands an order about accounts to the actor that knows whose group decides. Nothing: the order
+  /// is of another kind.
+  [[nodiscard]] std::optional<Turn> pass_on(const OperatorRequest& request);
   /// Asks another directory who leads, the next one each time: some may not answer.
   [[nodiscard]] Turn seek_leader(GroupId group);
   [[nodiscard]] Turn answered(const Answered& input);
 
  private:
-  enum class Purpose : std::uint8_t { survey, change, leader, probe, quota };
+  enum class Purpose : std::uint8_t { survey, change, leader, probe, accounts };
   struct Survey {
     ClusterSurvey found;
     std::size_t awaited = 0;

@@ -31,6 +31,7 @@ ReplicaDescribed describe(GroupId group, const GroupReplica& replica, Instant no
   described.members_index = log.configuration_index();
   described.members = log.configuration();
   described.recalled = raft.recalled();
+  described.knows_erasure = true;
   described.snapshot_staged = raft.staged().next;
   described.snapshot_chunks = raft.staged().chunks;
   if (raft.role() == RaftRole::leader) {

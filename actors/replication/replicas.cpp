@@ -274,8 +274,8 @@ void on_told(Replicas* self, const OperatorRequest& request) {
     return carry_out(self,
                      state.desk.survey(request.id, describe(self, survey->group, *member.value())));
   }
-  if (const auto* quota = std::get_if<directory::AccountQuota>(&request.order.what)) {
-    return carry_out(self, state.desk.pass_on(request.id, *quota));
+  if (auto turn = state.desk.pass_on(request)) {
+    return carry_out(self, std::move(*turn));
   }
   const auto& change = std::get<ChangeMembers>(request.order.what);
   const auto member = find_group(self, change.group);

@@ -134,6 +134,8 @@ AccountGroup::Config group_config(const Membership& member, const DirectorySetti
   config.accounts_held = settings.accounts_held.value_or(config.accounts_held);
   config.quota_bytes = member.quota_bytes;
   config.service = settings.service;
+  config.is_root = settings.is_root;
+  config.erasure_wait = settings.erasure_wait.value_or(config.erasure_wait);
   return config;
 }
 

@@ -22,6 +22,9 @@ struct DirectorySettings {
   directory::AvatarPort avatars = {};  ///< Object store access. Empty: no avatars.
   /// Holds the settings that the directories agree on, such as the monthly quota. May be null.
   std::shared_ptr<directory::ServiceView> service = {};
+  /// Whether a key is a root key in force, and so may erase an account. It must not block.
+  std::function<bool(const SigningKey&)> is_root = {};
+  std::optional<Millis> erasure_wait = {};  ///< Overrides the suspension that an erasure needs.
 };
 
 /// The callbacks that connect the operator's commands to a directory's replicas.

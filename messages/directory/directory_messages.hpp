@@ -205,6 +205,9 @@ struct AccountState {
   std::uint32_t managers_from = 0;
 
   [[nodiscard]] bool is_closed() const { return name.empty(); }
+  /// Whether an operator has closed it, and not one of its own keys. Every other account has had a
+  /// device.
+  [[nodiscard]] bool is_erased() const { return is_closed() && enrolled == 0; }
   friend bool operator==(const AccountState&, const AccountState&) = default;
 };
 

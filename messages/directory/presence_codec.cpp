@@ -41,6 +41,9 @@ void Codec<ReportPresence>::write(Wire::Builder to, const ReportPresence& from) 
       flags.set(i, from.takes_name[i]);
     }
   }
+  if (!from.releases.empty()) {
+    to.setReleases(kj::arrayPtr(from.releases.data(), from.releases.size()));
+  }
 }
 
 ReportPresence Codec<ReportPresence>::read(Wire::Reader from, FieldReader& in) {
@@ -54,6 +57,10 @@ ReportPresence Codec<ReportPresence>::read(Wire::Reader from, FieldReader& in) {
   const auto flags = from.getTakesName();
   for (unsigned i = 0; i < flags.size() && i < report.arrivals.size(); ++i) {
     report.takes_name.push_back(flags[i]);
+  }
+  const auto releases = from.getReleases();
+  for (unsigned i = 0; i < releases.size() && i < report.arrivals.size(); ++i) {
+    report.releases.push_back(releases[i]);
   }
   return report;
 }

@@ -49,6 +49,8 @@ struct ReportPresence {
   std::optional<PresenceDigest> all = {};  ///< With this report; empty while more is to be told.
   /// For each of `arrivals`, or empty if it is false for all. A change makes a home arrive again.
   std::vector<bool> takes_name = {};
+  /// For each of `arrivals`, or empty if none has told it. See `link::release_shift`.
+  std::vector<std::uint32_t> releases = {};
   friend bool operator==(const ReportPresence&, const ReportPresence&) = default;
 };
 

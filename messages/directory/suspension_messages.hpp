@@ -5,6 +5,7 @@
 #include "messages/envelope/message_kind.hpp"
 
 #include <cstddef>
+#include <cstdint>
 #include <vector>
 
 namespace hearth::directory {
@@ -33,6 +34,7 @@ struct SuspendedListed {
 struct AccountSuspension {
   AccountId account;
   bool is_suspended = false;
+  std::int64_t since_ms = 0;  ///< Unix time in milliseconds. 0: not suspended, or not known.
   friend bool operator==(const AccountSuspension&, const AccountSuspension&) = default;
 };
 

@@ -5,6 +5,7 @@
 
 #include "messages/base/ids.hpp"
 #include "messages/base/types.hpp"
+#include "messages/directory/change_author.hpp"
 #include "messages/envelope/message_kind.hpp"
 
 #include <algorithm>
@@ -90,6 +91,7 @@ struct AccountQuota {
   std::string name;  ///< Of the account; empty: that of the device that asks.
   QuotaOrder order = QuotaOrder::show;
   std::uint64_t bytes = 0;  ///< A month, with `set` alone; 0: no limit.
+  ChangeAuthor author = {};
   friend bool operator==(const AccountQuota&, const AccountQuota&) = default;
 };
 
@@ -117,6 +119,8 @@ struct CountedBill {
   NodeId super_peer;
   std::uint64_t number = 0;
   UsageBytes bytes;
+  UsageBytes earlier = {};  ///< Of its earlier bills in the month.
+  std::string region = {};  ///< Kept here, because the super-peer may leave the node list.
   friend bool operator==(const CountedBill&, const CountedBill&) = default;
 };
 

@@ -40,6 +40,7 @@ void Codec<ReplicaDescribed>::write(Wire::Builder to, const ReplicaDescribed& fr
   to.setSnapshotStaged(from.snapshot_staged);
   to.setSnapshotChunks(from.snapshot_chunks);
   to.setIsLate(from.is_late);
+  to.setKnowsErasure(from.knows_erasure);
 }
 
 ReplicaDescribed Codec<ReplicaDescribed>::read(Wire::Reader from, FieldReader& in) {
@@ -63,6 +64,7 @@ ReplicaDescribed Codec<ReplicaDescribed>::read(Wire::Reader from, FieldReader& i
   replica.snapshot_staged = from.getSnapshotStaged();
   replica.snapshot_chunks = from.getSnapshotChunks();
   replica.is_late = from.getIsLate();
+  replica.knows_erasure = from.getKnowsErasure();
   return replica;
 }
 

@@ -46,6 +46,7 @@ struct ReplicaDescribed {
   std::uint32_t snapshot_staged = 0;  ///< Chunks that it has of a snapshot that comes in.
   std::uint32_t snapshot_chunks = 0;  ///< Of so many; 0: none comes in.
   bool is_late = false;               ///< Most other directories find it so.
+  bool knows_erasure = false;         ///< Its release knows accounts that an operator has erased.
   friend bool operator==(const ReplicaDescribed&, const ReplicaDescribed&) = default;
 };
 

@@ -32,6 +32,12 @@ void Codec<OperatorOrder>::write(Wire::Builder to, const OperatorOrder& from) {
     Codec<ChangeMembers>::write(to.initChange(), *change);
   } else if (const auto* quota = std::get_if<directory::AccountQuota>(&from.what)) {
     Codec<directory::AccountQuota>::write(to.initQuota(), *quota);
+  } else if (const auto* support = std::get_if<directory::AskSupport>(&from.what)) {
+    Codec<directory::AskSupport>::write(to.initSupport(), *support);
+  } else if (const auto* record = std::get_if<directory::RecordChange>(&from.what)) {
+    Codec<directory::RecordChange>::write(to.initRecord(), *record);
+  } else if (const auto* erase = std::get_if<directory::EraseAccount>(&from.what)) {
+    Codec<directory::EraseAccount>::write(to.initErase(), *erase);
   } else if (std::holds_alternative<CopyLog>(from.what)) {
     to.setCopyLog();
   } else {
@@ -45,6 +51,9 @@ OperatorOrder Codec<OperatorOrder>::read(Wire::Reader from, FieldReader& in) {
     case Wire::CHANGE: return {Codec<ChangeMembers>::read(from.getChange(), in)};
     case Wire::QUOTA: return {Codec<directory::AccountQuota>::read(from.getQuota(), in)};
     case Wire::COPY_LOG: return {CopyLog{}};
+    case Wire::SUPPORT: return {Codec<directory::AskSupport>::read(from.getSupport(), in)};
+    case Wire::RECORD: return {Codec<directory::RecordChange>::read(from.getRecord(), in)};
+    case Wire::ERASE: return {Codec<directory::EraseAccount>::read(from.getErase(), in)};
   }
   in.refuse("order", "is of a later version");
   return {};
@@ -65,6 +74,10 @@ struct AnswerWriter {
     Codec<directory::UsageShown>::write(to.initUsage(), shown);
   }
   void operator()(const LogCopied& /*copied*/) { to.setLogCopied(); }
+  void operator()(const directory::SupportAnswered& answered) {
+    Codec<directory::SupportAnswered>::write(to.initSupport(), answered);
+  }
+  void operator()(const Accepted& /*accepted*/) { to.setAccepted(); }
   void operator()(const Error& error) {
     auto failure = to.initFailure();
     failure.setCode(static_cast<std::uint16_t>(error.code));
@@ -84,6 +97,8 @@ OperatorAnswer Codec<OperatorAnswer>::read(Wire::Reader from, FieldReader& in) {
     case Wire::PROPOSED: return {Codec<MembersProposed>::read(from.getProposed(), in)};
     case Wire::USAGE: return {Codec<directory::UsageShown>::read(from.getUsage(), in)};
     case Wire::LOG_COPIED: return {LogCopied{}};
+    case Wire::SUPPORT: return {Codec<directory::SupportAnswered>::read(from.getSupport(), in)};
+    case Wire::ACCEPTED: return {Accepted{}};
     case Wire::FAILURE: {
       const auto failure = from.getFailure();
       return {Error{error_code_from(failure.getCode()),

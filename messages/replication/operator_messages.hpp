@@ -3,7 +3,9 @@
 // socket that only the directory's user can open: one order, one answer.
 
 #include "messages/base/error.hpp"
+#include "messages/directory/support_messages.hpp"
 #include "messages/directory/usage_messages.hpp"
+#include "messages/envelope/codec.hpp"
 #include "messages/replication/member_messages.hpp"
 
 #include <cstddef>
@@ -29,7 +31,9 @@ struct LogCopied {
 };
 
 struct OperatorOrder {
-  std::variant<SurveyGroup, ChangeMembers, directory::AccountQuota, CopyLog> what;
+  std::variant<SurveyGroup, ChangeMembers, directory::AccountQuota, CopyLog, directory::AskSupport,
+               directory::RecordChange, directory::EraseAccount>
+      what;
   friend bool operator==(const OperatorOrder&, const OperatorOrder&) = default;
 };
 
@@ -54,7 +58,9 @@ struct ClusterSurvey {
 struct OperatorAnswer {
   static constexpr std::size_t detail_bytes_max = 1024;
 
-  std::variant<ClusterSurvey, MembersProposed, Error, directory::UsageShown, LogCopied> what;
+  std::variant<ClusterSurvey, MembersProposed, Error, directory::UsageShown, LogCopied,
+               directory::SupportAnswered, Accepted>
+      what;
   friend bool operator==(const OperatorAnswer&, const OperatorAnswer&) = default;
 };
 

@@ -210,6 +210,7 @@ struct ReportPresence $Codec.message $Codec.handWritten {
   allSum @6 :UInt64;          # Of the first 8 bytes of their ids, little-endian, modulo 2^64.
   takesName @7 :List(Bool);   # Of each arrival: its short address is on. Absent: that of none.
   namedSum @8 :UInt64;        # Like allSum, of the homes whose short address is on.
+  releases @9 :List(UInt32);  # Of each arrival: major, minor and patch, a byte each. 0: not known.
 }
 
 # ---- pairing ----
@@ -375,6 +376,6 @@ struct AccountState $Codec.record {
   length @2 :UInt64;  # Number of its events.
   head @3 :Data $Codec.id("directory::ChainHash");  # Hash of the last one, 32 bytes.
   recovery @4 :Data $Codec.id("SigningKey");  # Ed25519 public key, 32 bytes.
-  enrolled @5 :UInt32;  # Number of devices that it ever had, the revoked ones too.
+  enrolled @5 :UInt32;  # Number of devices that it ever had, the revoked ones too. 0: erased.
   managersFrom @6 :UInt32;  # Number of the first device that may sign, being a manager.
 }

@@ -4,6 +4,7 @@
 
 using Codec = import "codec.capnp";
 using Cxx = import "/capnp/c++.capnp";
+using Support = import "support.capnp";
 using Usage = import "usage.capnp";
 $Cxx.namespace("hearth::wire");
 $Codec.namespace("replication");
@@ -171,6 +172,7 @@ struct ReplicaDescribed $Codec.message $Codec.handWritten {
   snapshotStaged @14 :UInt32;        # Chunks that it has of a snapshot that comes in.
   snapshotChunks @15 :UInt32;        # Of so many; 0: none comes in.
   isLate @16 :Bool;                  # Most other directories find it so.
+  knowsErasure @17 :Bool;            # Its release knows accounts that an operator has erased.
 }
 
 struct ChangeMembers $Codec.message $Codec.handWritten {
@@ -207,6 +209,9 @@ struct OperatorOrder $Codec.record $Codec.handWritten {
     change @1 :ChangeMembers;
     quota @2 :Usage.AccountQuota;
     copyLog @3 :Void;          # To the folder `export` of its data folder.
+    support @4 :Support.AskSupport;
+    record @5 :Support.RecordChange;
+    erase @6 :Support.EraseAccount;
   }
 }
 
@@ -222,5 +227,7 @@ struct OperatorAnswer $Codec.record $Codec.handWritten {
     failure @2 :OperatorFailure;
     usage @3 :Usage.UsageShown;
     logCopied @4 :Void;
+    support @5 :Support.SupportAnswered;
+    accepted @6 :Void;
   }
 }

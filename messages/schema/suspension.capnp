@@ -22,4 +22,5 @@ struct AccountSuspension $Codec.record {
   # A row of the account's group.
   account @0 :Data $Codec.id("AccountId");
   suspended @1 :Bool $Codec.member("is_suspended");
+  sinceMs @2 :Int64;  # Unix time, UTC, milliseconds. 0: not known.
 }

@@ -30,10 +30,16 @@ enum QuotaOrder {
   unsuspend @4;
 }
 
+struct ChangeAuthor {
+  user @0 :Text $Codec.max("directory::user_bytes_max");
+  reason @1 :Text $Codec.max("directory::reason_bytes_max");
+}
+
 struct AccountQuota $Codec.message {
   name @0 :Text $Codec.max("limits::name_bytes_max");  # Of the account. Empty: the asker's own.
   order @1 :QuotaOrder;
   bytes @2 :UInt64;  # A month; with `set` alone. 0: no limit.
+  author @3 :ChangeAuthor $Codec.omitEmpty;
 }
 
 struct UsageShown $Codec.message {
@@ -54,6 +60,9 @@ struct CountedBill {
   number @1 :UInt64;  # Of its newest bill.
   toClients @2 :UInt64 $Codec.member("bytes.to_clients");  # Bytes of that bill which are counted.
   toHomes @3 :UInt64 $Codec.member("bytes.to_homes");
+  earlierToClients @4 :UInt64 $Codec.member("earlier.to_clients");  # Of its earlier bills.
+  earlierToHomes @5 :UInt64 $Codec.member("earlier.to_homes");
+  region @6 :Text $Codec.max("limits::region_bytes_max") $Codec.omitEmpty;  # Absent: not known.
 }
 
 struct MonthUsage {

@@ -59,6 +59,9 @@ hearth_test(library
 
 hearth_test(avatars IN actors SOURCES actors/directory/avatar_test.cpp LINKS hearth::machines)
 
+hearth_test(support IN actors
+  SOURCES actors/directory/support_test.cpp LINKS hearth::machines fmt::fmt)
+
 hearth_test(edge IN actors
   SOURCES
     actors/directory/service_agreement_test.cpp

@@ -3,6 +3,7 @@
 
 #include "messages/base/check.hpp"
 #include "messages/directory/chain_event.hpp"
+#include "messages/directory/erasure_record.hpp"
 #include "messages/seal/recovery_key.hpp"
 #include "tests/support/identities.hpp"
 
@@ -20,6 +21,7 @@ int test_one_input(const std::uint8_t* data, std::size_t size) {
     HEARTH_CHECK(read.value().hash == directory::hash_of(event));
   }
   HEARTH_CHECK(!directory::verify_event(event).ok());
+  HEARTH_CHECK(!directory::verify_erasure(event).ok());
   static_cast<void>(seal::read_recovery_key({reinterpret_cast<const char*>(data), size}));
   return 0;
 }

@@ -1,8 +1,10 @@
 // Bytes of the formats, kept: what was written by a released version stays readable, and no change
 // of a schema or a codec goes unnoticed. HEARTH_WRITE_GOLDEN=1 writes the files.
 
+#include "messages/directory/erasure_record.hpp"
 #include "messages/home/access_messages.hpp"
 #include "messages/home/personal_events.hpp"
+#include "tests/support/identities.hpp"
 #include "tests/support/message_samples.hpp"
 
 #include <gtest/gtest.h>
@@ -101,6 +103,17 @@ TEST(Golden, AnEdgesDrainHasTheBytesItAlwaysHad) {
   const auto leave = pack(usual_header(), relay::LeaveRelay{7});
   golden("messages/leave_relay_with_pair", leave.bytes());
   EXPECT_EQ(unpack<relay::LeaveRelay>(leave).value().pair, 7U);
+}
+
+TEST(Golden, WhatSupportKeepsHasTheBytesItAlwaysHad) {
+  using namespace directory;
+  expect_golden("operator_change", usual<OperatorChange>());
+  expect_golden("dated_suspension", AccountSuspension{AccountId{{1}}, true, 2});
+  const CountedBill bill{NodeId{{1}}, 2, {3, 4}, {5, 6}, "eu"};
+  expect_golden("usage_with_region", AccountUsage{AccountId{{7}}, {{8, {9, 10}, {bill}}}, {}});
+  const auto erasure =
+      sign_erasure(AccountId{{1}}, 2, hearth::testing::identity_of(3).signing_seed);
+  expect_golden("account_erased", RecordedEvent{erasure, 4});
 }
 
 TEST(Golden, EveryEventHasTheBytesItAlwaysHad) {

@@ -167,7 +167,9 @@ inline const std::vector<MessageKind> never_sent{
     edge::HomeLocated::kind, edge::EdgeDescribed::kind, edge::TroublesListed::kind,
     fleet::FleetChanged::kind, directory::AvatarStored::kind, directory::AvatarFetched::kind,
     home::ObjectFetched::kind, directory::SuspendedListed::kind, home::AddressesShown::kind,
-    fleet::ServerReported::kind,
+    fleet::ServerReported::kind, directory::SupportAnswered::kind,
+    // From a directory to itself, for its operator.
+    directory::AskSupport::kind, directory::RecordChange::kind, directory::EraseAccount::kind,
     // Between groups, within `forwarded`.
     directory::ReserveClaim::kind, directory::FindClaim::kind, directory::EndClaim::kind,
     directory::SettleClaim::kind, directory::ShareNews::kind,

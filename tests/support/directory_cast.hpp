@@ -14,6 +14,7 @@ inline const auto owner = hearth::testing::identity_of(2);
 inline const auto home = hearth::testing::identity_of(3);
 inline const auto super_peer = hearth::testing::identity_of(6);
 inline const auto other_directory = hearth::testing::identity_of(7);
+inline const auto root_keys = hearth::testing::identity_of(77);
 
 [[nodiscard]] inline seal::NodeList node_list() {
   seal::NodeList list;

@@ -46,6 +46,7 @@ class DirectoryPlace {
       AccountGroup::Config config{directory_keys, group, map_, [this](GroupId) { return leader; },
                                   AccountGroup::accounts_max};
       config.quota_bytes = quota_bytes;
+      config.is_root = [](const SigningKey& key) { return key == root_keys.keys.signing; };
       groups_.push_back(std::make_unique<AccountGroup>(config, clock));
       EXPECT_TRUE(groups_.back()->recover(disk.log).ok());
     }

@@ -11,6 +11,7 @@
 #include "tests/support/group_samples.hpp"
 #include "tests/support/message_types.hpp"
 #include "tests/support/replication_samples.hpp"
+#include "tests/support/support_samples.hpp"
 #include "tests/support/usage_samples.hpp"
 
 #include <variant>
@@ -147,6 +148,7 @@ inline void fill(Filler& f, directory::ReportPresence& to) {
   auto& all = to.all.emplace();
   f.number(all.count);
   f.number(all.sum);
+  to.releases.assign(f.largest() ? to.arrivals.size() : 0, 0xFF'FFFF);
 }
 
 inline void fill(Filler& f, directory::Forwarded& to) {

@@ -10,6 +10,7 @@
 #include "messages/directory/presence_messages.hpp"
 #include "messages/directory/service_messages.hpp"
 #include "messages/directory/share_messages.hpp"
+#include "messages/directory/support_messages.hpp"
 #include "messages/directory/suspension_messages.hpp"
 #include "messages/directory/usage_messages.hpp"
 #include "messages/edge/edge_messages.hpp"
@@ -61,7 +62,8 @@ using Messages = TypeList<
     edge::LocateHome, edge::HomeLocated, edge::DescribeEdge, edge::EdgeDescribed,
     edge::OrderBrowserDial, edge::VouchForPair, edge::ListTroubles, edge::TroublesListed,
     fleet::ChangeFleet, fleet::FleetChanged, directory::CompareService, fleet::ReportServer,
-    fleet::ServerReported>;
+    fleet::ServerReported, directory::RecordChange, directory::EraseAccount, directory::AskSupport,
+    directory::SupportAnswered>;
 
 /// What log records and snapshots hold, and what is said on sockets of the same machine.
 using Records =
@@ -71,6 +73,6 @@ using Records =
              relay::RelayEvent, home::CatalogueEvent, home::CatalogueSnapshot, home::TrustEvent,
              client::ClientEvent, replication::GroupEvents, replication::OperatorOrder,
              replication::OperatorAnswer, directory::AccountUsage, directory::AccountSuspension,
-             directory::ServiceRecord, fleet::KnownEdges>;
+             directory::ServiceRecord, fleet::KnownEdges, directory::OperatorChange>;
 
 }  // namespace hearth::test

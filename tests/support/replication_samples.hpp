@@ -175,6 +175,7 @@ inline void fill(Filler& f, replication::ReplicaDescribed& to) {
   f.number(to.members_index);
   fill(f, to.members);
   to.recalled = true;
+  to.knows_erasure = f.largest();
   f.list(to.followers, replication::Configuration::members_max);
   to.clock_ahead = Millis{f.largest() ? -std::numeric_limits<std::int64_t>::max() : -3};
   f.number(to.snapshot_staged);

@@ -25,10 +25,18 @@ inline void fill(Filler& f, directory::ReportUsage& to) {
   to.may_wait = f.largest();
 }
 
+inline void fill(Filler& f, directory::ChangeAuthor& to) {
+  f.text(to.user, directory::user_bytes_max);
+  f.text(to.reason, directory::reason_bytes_max);
+}
+
 inline void fill(Filler& f, directory::AccountQuota& to) {
   f.text(to.name, limits::name_bytes_max);
   to.order = f.largest() ? directory::QuotaOrder::unsuspend : directory::QuotaOrder::set;
   f.number(to.bytes);
+  if (f.largest()) {
+    fill(f, to.author);
+  }
 }
 
 inline void fill(Filler& f, directory::UsageShown& to) {
@@ -44,6 +52,10 @@ inline void fill(Filler& f, directory::CountedBill& to) {
   f.id(to.super_peer);
   f.number(to.number);
   fill(f, to.bytes);
+  if (f.largest()) {
+    fill(f, to.earlier);
+    f.text(to.region, limits::region_bytes_max);
+  }
 }
 
 inline void fill(Filler& f, directory::MonthUsage& to) {
@@ -71,6 +83,7 @@ inline void fill(Filler& f, directory::SuspendedListed& to) {
 inline void fill(Filler& f, directory::AccountSuspension& to) {
   f.id(to.account);
   to.is_suspended = true;
+  to.since_ms = f.largest() ? -1 : 0;
 }
 
 }  // namespace hearth::test

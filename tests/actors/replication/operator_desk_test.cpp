@@ -110,7 +110,7 @@ TEST_F(OperatorDeskTest, HandsChangesOnAndTheAnswerBack) {
 
 TEST_F(OperatorDeskTest, AsksItsOwnFrontAboutAnAccount) {
   const directory::AccountQuota change{"ann", directory::QuotaOrder::set, 500};
-  const auto asked = desk.pass_on(5, change);
+  const auto asked = desk.pass_on(OperatorRequest{5, {change}}).value();
   ASSERT_EQ(asked.asks.size(), 1U);
   EXPECT_EQ(asked.asks[0].to, directory_of(1));
   EXPECT_EQ(header_of(asked.asks[0].envelope).value().to.actor, "accounts");
