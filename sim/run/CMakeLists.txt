@@ -11,7 +11,7 @@ hearth_layer(sim_run FOLDER sim
     run/share_workload.cpp run/ticket_trials.cpp run/visit_workload.cpp run/screen_workload.cpp
     run/account_trial.cpp run/mishaps.cpp run/dormant_homes.cpp run/load_watch.cpp
     run/operator_tools.cpp run/operator_watch.cpp run/scale.cpp run/scrapes.cpp
-    run/world_options.cpp
+    run/support_trial.cpp run/world_options.cpp
   HEADERS run/aftermath.hpp run/drill_run.hpp run/liar.hpp run/record.hpp
     run/sim_driver.hpp run/town.hpp run/idle_workload.hpp
     run/loss_ledger.hpp run/recovery_operator.hpp run/access_trial.hpp run/grant_commands.hpp
@@ -20,6 +20,6 @@ hearth_layer(sim_run FOLDER sim
     run/share_workload.hpp run/ticket_trials.hpp run/visit_workload.hpp run/screen_workload.hpp
     run/account_trial.hpp run/mishaps.hpp run/dormant_homes.hpp run/load_watch.hpp
     run/operator_tools.hpp run/operator_watch.hpp run/scale.hpp run/scrapes.hpp
-    run/world_options.hpp
+    run/support_trial.hpp run/world_options.hpp
   PUBLIC hearth::sim_promises
   PRIVATE hearth::visit_policy fmt::fmt)

@@ -3,6 +3,7 @@
 #include "actors/library/entries/item_id.hpp"
 #include "sim/run/account_trial.hpp"
 #include "sim/run/people.hpp"
+#include "sim/run/support_trial.hpp"
 #include "sim/world/sim_edge.hpp"
 
 #include <array>
@@ -110,6 +111,9 @@ void try_a_mishap(Town& town) {
   }
   mistype_an_address(town);
   stories.at(town.people().random().below(stories.size()))(town);
+  if (town.world().fork("support").chance(0.5)) {
+    try_support(town);
+  }
 }
 
 }  // namespace hearth::sim

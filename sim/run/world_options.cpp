@@ -1,6 +1,7 @@
 #include "sim/run/world_options.hpp"
 
 #include "sim/run/scale.hpp"
+#include "sim/run/support_trial.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -69,6 +70,7 @@ void set_limits(const drill::SimSettings& sim, NodeLimits& limits) {
   if (sim.offline_grace.count() > 0) {
     limits.offline_grace = sim.offline_grace;
   }
+  limits.directory.erasure_wait = erasure_wait;
   limits.quota_bytes = sim.quota_bytes;
   limits.shares.per_account = static_cast<std::uint64_t>(sim.account_mbit * 125'000);
 }

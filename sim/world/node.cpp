@@ -286,6 +286,9 @@ std::vector<NodeActor> SimNode::actors(const std::shared_ptr<Life>& life) {
     case drill::Role::directory: {
       auto settings = world_.limits.directory;
       settings.service = life->service = std::make_shared<directory::ServiceView>(service_record_);
+      settings.is_root = [this](const SigningKey& key) {
+        return std::ranges::contains(world_.lists.roots, key);
+      };
       return directory_actors(member, compared_,
                               {[alive](const replication::OperatorReply& reply) {
                                  if (auto* same = alive()) {

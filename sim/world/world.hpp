@@ -119,6 +119,8 @@ class World final {
   [[nodiscard]] const seal::NodeList& list() const { return list_; }
   /// The operator signs `list` with the next serial. It is good for its usual time, plus `longer`.
   [[nodiscard]] Bytes sign_list(seal::NodeList list, Millis longer = Millis{0});
+  /// The seed of the operator's root key.
+  [[nodiscard]] const seal::SecretKey& root() const { return root_; }
   /// The operator copies `signed_list` to one server after the other, within a second.
   void roll_out(const Bytes& signed_list);
   /// The operator signs `list()` again and rolls it out.
