@@ -53,6 +53,7 @@ nav:
       - docs/operating/backup.md
       - docs/operating/monitoring.md
       - docs/operating/upgrading.md
+      - docs/operating/subscribers.md
       - docs/operating/quotas.md
       - docs/operating/store.md
       - docs/operating/founding.md

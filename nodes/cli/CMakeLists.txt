@@ -22,6 +22,9 @@ hearth_layer(cli FOLDER nodes/cli
     start_commands.cpp trust/root_commands.cpp export/exported_lists.cpp cluster_check.cpp
     help_examples.cpp page/cluster_watch.cpp page/demo_routes.cpp page/page_commands.cpp
     up/sample_library.cpp up/summary.cpp doctor/local_name.cpp
+    support/accounts_command.cpp support/change_notes.cpp support/history_command.cpp
+    support/leaving_commands.cpp support/lookup_command.cpp support/service_settings.cpp
+    support/support_session.cpp support/support_text.cpp support/typed_account.cpp
   HEADERS access/commands.hpp access/grant_requests.hpp access/grant_text.hpp account/commands.hpp
     account/joining.hpp account/page_text.hpp account/recovery_key_io.hpp
     account/secret_input.hpp api_command.hpp cluster_text.hpp command.hpp doctor/doctor_command.hpp
@@ -35,6 +38,8 @@ hearth_layer(cli FOLDER nodes/cli
     trust/sign_review.hpp
     export/exported_lists.hpp cluster_check.hpp embedded_files.hpp page/cluster_watch.hpp
     page/demo_routes.hpp up/sample_library.hpp up/summary.hpp doctor/local_name.hpp
+    support/change_notes.hpp support/commands.hpp support/service_settings.hpp
+    support/support_session.hpp support/support_text.hpp support/typed_account.hpp
   PUBLIC hearth::cli_library hearth::node_launch CLI11::CLI11
   PRIVATE
     hearth::account_prober hearth::node_publish hearth::node_query hearth::node_stress fmt::fmt

@@ -2,6 +2,8 @@
 #include "nodes/cli/cluster_text.hpp"
 #include "nodes/cli/command.hpp"
 #include "nodes/cli/local_nodes.hpp"
+#include "nodes/cli/support/change_notes.hpp"
+#include "nodes/cli/support/commands.hpp"
 #include "nodes/cli/trust/root_commands.hpp"
 #include "nodes/cluster/admin/cluster_client.hpp"
 #include "nodes/cluster/admin/known_edges.hpp"
@@ -32,6 +34,7 @@ struct ClusterFlags {
   std::string joins;   ///< As people name it; of `add` and `replace`.
   std::string leaves;  ///< Of `remove` and `replace`.
   std::vector<std::string> kept_edges;
+  std::string reason;
 };
 
 using Surveys = std::vector<replication::ClusterSurvey>;
@@ -57,6 +60,18 @@ ClusterHealth health_of(const Surveys& surveys) {
   return health;
 }
 
+/// A directory that `list` omits hears nobody, so by its own account all others would be lost.
+std::optional<std::string> removal_finding(const Surveys& surveys, const seal::NodeList& list) {
+  if (list.nodes.empty() || list.find(surveys.front().self) != nullptr) {
+    return std::nullopt;
+  }
+  const auto listed = std::ranges::find(list.nodes, Role::directory, &seal::ListedNode::role);
+  return fmt::format(
+      "this directory is no longer in the node list, so it cannot see the cluster: it was retired "
+      "or replaced. Stop it, and repeat this command on a listed server{}",
+      listed == list.nodes.end() ? "" : ", such as " + host_of(*listed, list));
+}
+
 Result<ExitCode> status(const ClusterFlags& flags) {
   const auto client = ClusterClient::find(flags.data);
   auto surveys = client ? client.value().survey_all() : client.error();
@@ -66,6 +81,9 @@ Result<ExitCode> status(const ClusterFlags& flags) {
   if (const auto known = newest_list_at(client.value().folders().front().string(), "");
       known && !flags.json) {
     name_by_hosts(surveys.value(), known.value().nodes.list);
+    if (const auto removed = removal_finding(surveys.value(), known.value().nodes.list)) {
+      write_stderr("warning: " + *removed + "\n");
+    }
   }
   const auto cluster = health_of(surveys.value());
   fmt::print("{}", flags.json ? status_json(cluster) + "\n" : status_table(cluster));
@@ -109,6 +127,14 @@ Result<ExitCode> check(const ClusterFlags& flags) {
   const auto cluster = health_of(surveys.value());
   auto found = asked.value();
   found.add(ClusterCheck::probe(client.value(), found.problems.empty()));
+  if (const auto removed = removal_finding(surveys.value(), found.nodes)) {
+    fmt::print("{}\n", flags.json ? json_object({{"healthy", json_bool(false)},
+                                                 {"hasQuorum", json_bool(false)},
+                                                 {"findings", json_array({json_text(*removed)})},
+                                                 {"warnings", json_array({})}})
+                                  : "- " + *removed);
+    return ExitCode::degraded;
+  }
   warn_of_non_members(cluster, found.warnings);
   std::vector<std::string> others;
   for (const auto& problem : found.problems) {
@@ -229,6 +255,14 @@ Result<void> keep_edges(const ClusterClient& client, const NodeId& leaves,
   return sign_edges(directory, staying, chosen.value());
 }
 
+std::string subject_of(const MemberGoal& goal) {
+  const auto adds = fmt::format("adds directory {:.8}", to_text(goal.joins));
+  const auto removes = fmt::format("removes directory {:.8}", to_text(goal.leaves));
+  return goal.kind == GoalKind::add      ? adds
+         : goal.kind == GoalKind::remove ? removes
+                                         : adds + ", " + removes;
+}
+
 Result<ExitCode> change(GoalKind kind, const ClusterFlags& flags) {
   const auto client = ClusterClient::find(flags.data);
   if (!client) {
@@ -268,6 +302,7 @@ Result<ExitCode> change(GoalKind kind, const ClusterFlags& flags) {
   if (!done) {
     return done.error();
   }
+  note_change(client.value().folders().front(), "member", subject_of(goal.value()), flags.reason);
   if (flags.json) {
     print_steps(flags, steps);
   } else {
@@ -288,6 +323,7 @@ CLI::App* add_member_command(CLI::App& group, const char* name, const char* help
                              ClusterFlags& flags) {
   auto* command = add_command(group, name, help, flags);
   command->add_flag("--dry-run", flags.dry_run, "Only say what would be done");
+  add_reason_option(*command, flags.reason);
   return command;
 }
 
@@ -334,6 +370,10 @@ void add_cluster_commands(CLI::App& app, Invocation& invocation) {
   add_server_change_commands(*group, invocation);
   add_edge_commands(*group, invocation);
   add_quota_command(*group, invocation);
+  add_lookup_command(*group, invocation);
+  add_accounts_command(*group, invocation);
+  add_history_command(*group, invocation);
+  add_leaving_commands(*group, invocation);
   add_recover_command(*group, invocation);
   add_export_commands(*group, invocation);
   add_restore_command(*group, invocation);

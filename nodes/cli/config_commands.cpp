@@ -1,4 +1,5 @@
 #include "nodes/cli/command.hpp"
+#include "nodes/cli/support/service_settings.hpp"
 #include "nodes/common/support/files/files.hpp"
 #include "nodes/common/support/text/json_text.hpp"
 #include "nodes/launch/role_settings.hpp"
@@ -13,6 +14,7 @@ namespace {
 
 struct ConfigFlags {
   std::string role;
+  std::string data;
   std::vector<std::string> files;
   bool json = false;
   bool origin = false;
@@ -59,6 +61,12 @@ std::string quoted(const SettingValue& value, bool is_list) {
 }
 
 Result<void> show(const ConfigFlags& flags) {
+  if (flags.role == "serve") {
+    return show_service_settings(flags.data, flags.json);
+  }
+  if (!flags.data.empty()) {
+    return Error{ErrorCode::value_invalid, "--data is only for `hearth config show serve`"};
+  }
   auto settings = settings_of(flags);
   if (!settings) {
     return settings.error();
@@ -90,9 +98,14 @@ void add_config_command(CLI::App& group, Invocation& invocation, const std::stri
                         const std::string& title, Result<void> (*task)(const ConfigFlags&)) {
   auto* command = group.add_subcommand(name, title);
   auto flags = std::make_shared<ConfigFlags>();
-  command->add_option("role", flags->role, "directory, super-peer, edge, home or gateway")
+  std::vector<std::string> roles(role_names().begin(), role_names().end());
+  if (name == "show") {
+    roles.emplace_back("serve");
+    command->add_option("--data", flags->data, "With serve: the server's folder [the one here]");
+  }
+  command->add_option("role", flags->role, "Whose settings")
       ->required()
-      ->check(CLI::IsMember(role_names()));
+      ->check(CLI::IsMember(roles));
   command->add_option("--file", flags->files, "Read this file instead of the role's own");
   command->add_flag("--json", flags->json, "Print JSON");
   if (name == "show") {

@@ -2,6 +2,7 @@
 #include "nodes/cli/doctor/server_load.hpp"
 #include "nodes/cli/local_nodes.hpp"
 #include "nodes/cli/node_status.hpp"
+#include "nodes/cli/support/change_notes.hpp"
 #include "nodes/common/process/drain_socket.hpp"
 #include "nodes/common/process/running_nodes.hpp"
 #include "nodes/common/support/files/data_folder.hpp"
@@ -30,6 +31,7 @@ constexpr int look_every_ms = 500;
 
 struct DrainFlags {
   std::string data;
+  std::string reason;
   std::uint32_t within_s = within_s_default;
   bool wait = false;
   bool json = false;
@@ -153,6 +155,10 @@ void drain(const DrainFlags& flags, bool draining, Invocation& invocation) {
     return;
   }
   auto shown = draining ? begin_drain(flags, folder.value()) : ask(folder.value(), {0, false});
+  if (const auto own = load_identity(folder.value() / "identity"); shown && own) {
+    note_change(folder.value(), draining ? "drain" : "undrain",
+                fmt::format("super-peer {:.8}", to_text(own.value().id)), flags.reason);
+  }
   if (shown && flags.wait) {
     shown = wait_until_empty(folder.value(), flags, shown.value());
   }
@@ -175,6 +181,7 @@ void add_drain_commands(CLI::App& group, Invocation& invocation) {
   const auto add = [&](const char* name, const char* says, bool draining) {
     auto* command = group.add_subcommand(name, says);
     command->add_option("--data", flags->data, "Its data folder [the one that runs here]");
+    add_reason_option(*command, flags->reason);
     command->add_flag("--json", flags->json, "Print JSON");
     command->callback([flags, draining, &invocation] { drain(*flags, draining, invocation); });
     return command;

@@ -3,6 +3,7 @@
 #include "messages/base/result.hpp"
 #include "nodes/cli/command.hpp"
 #include "nodes/cli/local_nodes.hpp"
+#include "nodes/cli/support/change_notes.hpp"
 #include "nodes/cluster/admin/cluster_client.hpp"
 #include "nodes/cluster/admin/edge_domain.hpp"
 #include "nodes/cluster/admin/known_edges.hpp"
@@ -25,6 +26,7 @@ struct PermitFlags {
   std::string domain;
   std::string data;
   std::string out;
+  std::string reason;
   bool json = false;
 };
 
@@ -64,6 +66,8 @@ Result<void> permit_edge(const PermitFlags& flags) {
   HEARTH_TRY_VALUE(issuer, issuer_folder(flags));
   HEARTH_TRY(issue_edge_permit(issuer, *edge, service, flags.out));
   const auto& [domain, port] = service;
+  note_change(issuer, "permit-edge", fmt::format("{:.8} for {}:{}", flags.edge, domain, port),
+              flags.reason);
   fmt::print("{}\n",
              flags.json
                  ? json_object({{"permit", json_text(flags.out)},
@@ -81,6 +85,7 @@ struct EdgesFlags {
   std::string data;
   std::vector<std::string> kept;
   std::string forgotten;
+  std::string reason;
   bool json = false;
 };
 
@@ -134,12 +139,15 @@ Result<void> show_edges(const EdgesFlags& flags) {
   }
   HEARTH_TRY_VALUE(known, newest_list_at(directory.string(), ""));
   if (!flags.forgotten.empty()) {
-    return forget_edge(directory, flags.forgotten);
+    HEARTH_TRY(forget_edge(directory, flags.forgotten));
+    note_change(directory, "forget-edge", flags.forgotten, flags.reason);
+    return {};
   }
   const auto& list = known.nodes.list;
   if (!flags.kept.empty()) {
     HEARTH_TRY_VALUE(chosen, choose_edges(known_edges(directory), list, {flags.kept}));
     HEARTH_TRY(sign_edges(directory, list, chosen));
+    note_change(directory, "keep-edge", fmt::to_string(fmt::join(flags.kept, ", ")), flags.reason);
   }
   print_edges(directory, list, flags.json);
   return {};
@@ -154,6 +162,7 @@ void add_edges_command(CLI::App& cluster, Invocation& invocation) {
   add_keep_edge_option(*command, flags->kept);
   command->add_option("--forget", flags->forgotten, "Id of an edge that is gone, or is not yours")
       ->excludes("--keep-edge");
+  add_reason_option(*command, flags->reason);
   command->add_flag("--json", flags->json, "Print JSON");
   command->callback([flags, &invocation] { report(invocation, show_edges(*flags)); });
 }
@@ -180,6 +189,7 @@ void add_edge_commands(CLI::App& cluster, Invocation& invocation) {
   command->add_option("--out", flags->out, "File to write the permit to")->required();
   command->add_option("--data", flags->data,
                       "Data folder of the directory, super-peer or server that signs [one here]");
+  add_reason_option(*command, flags->reason);
   command->add_flag("--json", flags->json, "Print JSON");
   command->callback([flags, &invocation] { report(invocation, permit_edge(*flags)); });
 }

@@ -43,7 +43,8 @@ Result<LibraryAccess> open_library(const ConnectionOptions& options, account::Pl
   const bool lacks_cluster =
       !started && started.error().code == ErrorCode::not_found && places.cluster.empty();
   if (!started && local_home &&
-      (lacks_cluster || kind_of(started.error().code) == ErrorKind::transient)) {
+      (lacks_cluster || started.error().code == ErrorCode::account_suspended ||
+       kind_of(started.error().code) == ErrorKind::transient)) {
     return LibraryAccess{std::move(*local_home), nullptr};
   }
   if (!started) {

@@ -1,9 +1,8 @@
-#include "messages/base/limits.hpp"
 #include "messages/base/outside_text.hpp"
-#include "messages/base/text.hpp"
 #include "nodes/cli/command.hpp"
-#include "nodes/cli/local_nodes.hpp"
-#include "nodes/cluster/admin/cluster_client.hpp"
+#include "nodes/cli/support/change_notes.hpp"
+#include "nodes/cli/support/support_session.hpp"
+#include "nodes/cluster/admin/history_outbox.hpp"
 #include "nodes/common/account/usage_text.hpp"
 #include "nodes/common/support/text/json_text.hpp"
 
@@ -16,79 +15,47 @@
 namespace hearth::cli {
 namespace {
 
+using directory::QuotaOrder;
+
 struct QuotaFlags {
-  std::string data;
-  std::string account;
+  AccountChoice account;
   std::string quota;  ///< Empty: as it is.
+  std::string reason;
   bool json = false;
 };
 
-Result<directory::AccountQuota> change_of(const QuotaFlags& flags) {
-  using directory::QuotaOrder;
-  if (flags.quota.empty()) {
-    return directory::AccountQuota{flags.account, QuotaOrder::show, 0};
-  }
-  if (flags.quota == "default") {
-    return directory::AccountQuota{flags.account, QuotaOrder::reset, 0};
-  }
-  const auto bytes = flags.quota == "none" ? Result<std::uint64_t>(0) : read_quota(flags.quota);
-  return bytes ? Result<directory::AccountQuota>({flags.account, QuotaOrder::set, bytes.value()})
-               : bytes.error();
+struct Ordered {
+  std::string name;
+  directory::UsageShown shown;
+};
+
+Result<Ordered> give_quota_order(const QuotaFlags& flags, QuotaOrder order, std::uint64_t bytes) {
+  HEARTH_TRY_VALUE(session, SupportSession::open(flags.account.data));
+  HEARTH_TRY_VALUE(name, session.name_of(flags.account));
+  const auto shown =
+      session.client.change(directory::AccountQuota{name, order, bytes, author_with(flags.reason)});
+  return shown ? Result(Ordered{name, shown.value()}) : with_explanation(shown.error());
 }
 
 Result<void> quota(const QuotaFlags& flags) {
-  const auto change = change_of(flags);
-  const auto client =
-      change ? ClusterClient::find(flags.data) : Result<ClusterClient>(change.error());
-  if (!client) {
-    return client.error();
-  }
-  const auto shown = client.value().change(change.value());
-  if (!shown) {
-    const auto& [code, detail] = shown.error();
-    return Error{code, detail.empty() ? std::string(explanation_of(code)) : detail};
-  }
-  fmt::print("{}", flags.json ? usage_json(shown.value()) + "\n" : usage_text(shown.value()));
+  const auto order = flags.quota.empty()        ? QuotaOrder::show
+                     : flags.quota == "default" ? QuotaOrder::reset
+                                                : QuotaOrder::set;
+  const bool has_amount = order == QuotaOrder::set && flags.quota != "none";
+  HEARTH_TRY_VALUE(bytes, has_amount ? read_quota(flags.quota) : Result<std::uint64_t>(0));
+  HEARTH_TRY_VALUE(done, give_quota_order(flags, order, bytes));
+  fmt::print("{}", flags.json ? usage_json(done.shown) + "\n" : usage_text(done.shown));
   return {};
 }
 
-/// `data` may also be the folder of `hearth serve` or `hearth up`.
-Result<ClusterClient> directory_in(const std::string& data) {
-  if (data.empty()) {
-    return ClusterClient::find(data);
-  }
-  const auto nodes = find_local_nodes(data);
-  if (!nodes) {
-    return nodes.error();
-  }
-  for (const auto& node : nodes.value()) {
-    if (node.role == "directory") {
-      return ClusterClient::find(node.data);
-    }
-  }
-  return Error{ErrorCode::wrong_role, data + " has no directory: name a directory's data folder"};
-}
-
 Result<void> set_suspended(const QuotaFlags& flags, bool is_suspended) {
-  using directory::QuotaOrder;
-  const directory::AccountQuota order{
-      flags.account, is_suspended ? QuotaOrder::suspend : QuotaOrder::unsuspend, 0};
-  if (flags.account.empty() || flags.account.size() > limits::name_bytes_max ||
-      !is_utf8(flags.account)) {
-    return Error{ErrorCode::value_invalid,
-                 "give the account's name, of at most 256 bytes of UTF-8"};
-  }
-  const auto client = directory_in(flags.data);
-  const auto shown = client ? client.value().change(order) : client.error();
-  if (!shown) {
-    const auto& [code, detail] = shown.error();
-    return Error{code, detail.empty() ? std::string(explanation_of(code)) : detail};
-  }
+  HEARTH_TRY_VALUE(
+      done, give_quota_order(flags, is_suspended ? QuotaOrder::suspend : QuotaOrder::unsuspend, 0));
   if (flags.json) {
-    fmt::print("{}\n", json_object({{"account", json_text(flags.account)},
-                                    {"suspended", json_bool(shown.value().is_suspended)}}));
+    fmt::print("{}\n", json_object({{"account", json_text(done.name)},
+                                    {"suspended", json_bool(done.shown.is_suspended)}}));
   } else {
-    fmt::print("{} is {}\n", mask_controls(flags.account),
+    fmt::print("{} is {}\n", mask_controls(done.name),
                is_suspended ? "suspended: its streams and connections end within a minute"
                             : "not suspended: it is served again within a minute");
   }
@@ -104,9 +71,8 @@ void add_suspend_commands(CLI::App& account, Invocation& invocation) {
         suspends ? "For operators: cut an abusive account off from super-peers and edges"
                  : "For operators: serve a suspended account again");
     const auto flags = std::make_shared<QuotaFlags>();
-    command->add_option("account", flags->account, "Its name")->required();
-    command->add_option("--data", flags->data,
-                        "Data folder of a directory of this machine [one of yours that runs]");
+    add_account_choice(*command, flags->account);
+    add_reason_option(*command, flags->reason);
     command->add_flag("--json", flags->json, "Print JSON");
     command->callback(
         [flags, suspends, &invocation] { report(invocation, set_suspended(*flags, suspends)); });
@@ -117,11 +83,10 @@ void add_quota_command(CLI::App& cluster, Invocation& invocation) {
   auto* command = cluster.add_subcommand(
       "quota", "Say what an account has used of super-peers this month, and may use");
   const auto flags = std::make_shared<QuotaFlags>();
-  command->add_option("account", flags->account, "Its name")->required();
+  add_account_choice(*command, flags->account);
   command->add_option("quota", flags->quota,
                       "From now on: an amount such as 500GB, none, or default [as it is]");
-  command->add_option("--data", flags->data,
-                      "Data folder of a directory of this machine [one of yours that runs]");
+  add_reason_option(*command, flags->reason);
   command->add_flag("--json", flags->json, "Print JSON");
   command->callback([flags, &invocation] { report(invocation, quota(*flags)); });
 }

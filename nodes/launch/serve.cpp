@@ -5,6 +5,7 @@
 #include "nodes/cluster/admin/stopped_directory.hpp"
 #include "nodes/cluster/roles/disk_reserve.hpp"
 #include "nodes/cluster/roles/roster.hpp"
+#include "nodes/cluster/roles/server_overview.hpp"
 #include "nodes/cluster/roles/service_files.hpp"
 #include "nodes/cluster/roles/store_settings.hpp"
 #include "nodes/common/health/disk_health.hpp"
@@ -134,6 +135,19 @@ Result<std::unique_ptr<DataFolder>> take_server_folder(const ServeFlags& flags,
   return lock;
 }
 
+/// Opens a folder that has run before. One that is refused stays as it is, in every file.
+Result<ServerFolder> resume(const fs::path& data, const Result<Invitation>& invitation,
+                            const NodeId& self) {
+  const auto more = invitation ? invitation.value().addresses : std::vector<seal::Endpoint>();
+  HEARTH_TRY_VALUE(folder, ServerFolder::read(data, more));
+  if (!folder.find(self)) {
+    HEARTH_TRY(check_history(folder));
+  }
+  HEARTH_TRY(invitation ? folder.keep_invitation(invitation.value()) : Result<void>());
+  HEARTH_TRY(folder.store_list());
+  return std::move(folder);
+}
+
 /// Makes the keys that are missing, founds or joins the cluster, and completes `self`.
 Result<ServerFolder> set_up(const fs::path& data, const ServeFlags& flags,
                             const Result<Invitation>& invitation, ServerEntry& self) {
@@ -142,16 +156,13 @@ Result<ServerFolder> set_up(const fs::path& data, const ServeFlags& flags,
   self.directory = directory.keys;
   self.super_peer = super_peer.keys;
   self.region = flags.region.empty() ? self.own_region() : flags.region;
-  if (flags.invitation) {
-    HEARTH_TRY(invitation ? ServerFolder::join(data, invitation.value()) : Result<void>());
-  } else if (!ServerFolder::is_set_up(data)) {
-    HEARTH_TRY(ServerFolder::found(data, self, SystemClock().now()));
+  const bool is_new = !ServerFolder::is_set_up(data);
+  if (is_new) {
+    HEARTH_TRY(invitation ? ServerFolder::join(data, invitation.value())
+                          : ServerFolder::found(data, self, SystemClock().now()));
   }
-  HEARTH_TRY_VALUE(folder, ServerFolder::open(data));
+  HEARTH_TRY_VALUE(folder, resume(data, is_new ? Error{} : invitation, self.id()));
   const auto listed = folder.find(self.id());
-  if (!listed) {
-    HEARTH_TRY(check_history(folder));
-  }
   if (listed) {
     self.address = flags.address.empty() ? listed->address : self.address;
     self.region = flags.region.empty() ? listed->region : self.region;
@@ -202,9 +213,13 @@ std::vector<UniqueFd> claim_ports(const ServerEntry& self, const ServerEdge& edg
 }
 
 /// Returns false if a signal came first.
-Result<bool> wait_for_admission(ServerFolder& folder, const ServerEntry& self) {
+Result<bool> wait_for_admission(ServerFolder& folder, const ServerEntry& self, bool json) {
   if (folder.find(self.id()) == self) {
     return true;
+  }
+  if (json) {
+    std::puts(json_object({{"admissionRequest", json_text(admission_request(self))}}).c_str());
+    std::fflush(stdout);
   }
   write_stderr(
       fmt::format("{}Then type this on a running server, with the file of a root key for KEY:\n\n"
@@ -257,12 +272,9 @@ up::ProcessPlan process_of(const std::string& role, const fs::path& data, const 
   return plan;
 }
 
+/// Those that the domain's DNS records should name.
 std::vector<std::string> public_hosts(const ServerFolder& folder) {
-  std::vector<std::string> hosts;
-  for (const auto& server : servers_of(folder.list())) {
-    hosts.push_back(server.address.host);
-  }
-  return hosts;
+  return edge_hosts(folder.path() / "directory", folder.list()).with_edge;
 }
 
 /// Comes before the DNS records, which would otherwise invite the operator to create a typo.
@@ -386,7 +398,7 @@ Result<int> serve(const ServeFlags& flags) {
   if (!flags.store.empty()) {
     HEARTH_TRY(remember_store(data, store.value()));
   }
-  HEARTH_TRY_VALUE(is_admitted, wait_for_admission(folder, self));
+  HEARTH_TRY_VALUE(is_admitted, wait_for_admission(folder, self, flags.json));
   if (!is_admitted) {
     return static_cast<int>(ExitCode::ok);
   }

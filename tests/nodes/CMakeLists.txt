@@ -90,6 +90,10 @@ hearth_test(nodes_operators IN nodes_cluster
   SOURCES nodes/cluster/admin/drawn_operators_test.cpp
   LINKS hearth::cli hearth::fleet_machines)
 
+hearth_test(nodes_subscribers IN nodes_cluster
+  SOURCES nodes/cli/typed_account_test.cpp
+  LINKS hearth::cli hearth::node_query fmt::fmt)
+
 hearth_test(nodes_storage IN nodes_common
   SOURCES
     nodes/common/support/commit_thread_test.cpp nodes/common/support/daily_purge_test.cpp

@@ -305,16 +305,23 @@ std::optional<Verdict> path_to_edges(const seal::NodeList& list, const std::stri
   return verdict;
 }
 
-std::optional<Verdict> path_to_home(const Json& status, const std::string& data) {
-  const auto url = http::PublicUrl::parse(text_at(status, "url"));
-  if (!url || text_at(status, "state") != "ready" || text_at(status, "mode") != "edge") {
-    return std::nullopt;
+Verdict path_to_url(const std::string& text, const std::string& data) {
+  const auto url = http::PublicUrl::parse(text);
+  if (!url) {
+    return {Status::skipped, {}};
   }
   const auto& [host, port] = url.value();
-  const auto probe = page_probe(url.value().text() + "/");
+  const auto page = url.value().text() + "/";
+  const auto probe = page_probe(page);
   auto reach = try_each_address({host, port}, probe, {});
   if (reach.dead.empty()) {
     return verdict_on_path(reach, host);
+  }
+  if (const auto refused = fetch_at(page, reach.dead.front(), router_patience);
+      !refused && refused.error().code == ErrorCode::quota_exceeded) {
+    return {Status::warning,
+            "the service refuses phones, because the account is suspended or has used up its quota",
+            "`hearth account usage` says which, and only the operator can lift either"};
   }
   // Only a failure is worth the download of the node list.
   if (const auto known = newest_list_at(data, "")) {
@@ -322,6 +329,14 @@ std::optional<Verdict> path_to_home(const Json& status, const std::string& data)
     reach = routers.empty() ? reach : try_each_address({host, port}, probe, routers);
   }
   return verdict_on_path(reach, host);
+}
+
+std::optional<Verdict> path_to_home(const Json& status, const std::string& data) {
+  if (!http::PublicUrl::parse(text_at(status, "url")) || text_at(status, "state") != "ready" ||
+      text_at(status, "mode") != "edge") {
+    return std::nullopt;
+  }
+  return path_to_url(text_at(status, "url"), data);
 }
 
 }  // namespace hearth::cli::doctor

@@ -29,4 +29,8 @@ namespace hearth::cli::doctor {
 /// that home is ready for browsers through an edge. `data` is its folder, or empty.
 [[nodiscard]] std::optional<Verdict> path_to_home(const Json& status, const std::string& data);
 
+/// Calls the home at `url` through each address of its name, as a phone would. `data` is a folder
+/// that has the cluster's node list.
+[[nodiscard]] Verdict path_to_url(const std::string& url, const std::string& data);
+
 }  // namespace hearth::cli::doctor

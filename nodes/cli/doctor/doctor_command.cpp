@@ -89,6 +89,7 @@ ExitCode run_doctor(const DoctorFlags& flags) {
                                {"clock", [&] { return network.clock(machine.list()); }},
                                {"directory", [&] { return network.directory(); }},
                                {"cluster", [&] { return machine.cluster(); }},
+                               {"account", [&] { return media.standing(); }},
                                {"device", [&] { return media.device(); }},
                                {"gateway", [&] { return media.gateway(); }}});
   }

@@ -7,6 +7,7 @@
 #include "nodes/cli/library/path_command.hpp"
 #include "nodes/cli/node_status.hpp"
 #include "nodes/common/account/questions.hpp"
+#include "nodes/common/account/usage_text.hpp"
 #include "nodes/common/client/api_client.hpp"
 #include "nodes/common/client/http_transfer.hpp"
 #include "nodes/common/support/files/files.hpp"
@@ -68,6 +69,18 @@ Result<std::string> account_of(const LocalNode& player) {
   auto session = account::session_of(own);
   const auto listed = account::own_account(session);
   return listed ? Result(listed.value().name) : listed.error();
+}
+
+/// The JSON of `hearth account usage` for the account of `node`.
+Result<Json> usage_at(const LocalNode& node) {
+  if (node.role != "client") {
+    return get_from_node(node, "/account/usage");
+  }
+  HEARTH_TRY_VALUE(own, account::open_device(places_of(node)));
+  auto session = account::session_of(own);
+  HEARTH_TRY_VALUE(
+      shown, session.ask<directory::UsageShown>(directory::AccountQuota{}, account::patience));
+  return input::json_or_null<Json>(usage_json(shown));
 }
 
 /// The home's own verdict, if it fails `check`.
@@ -154,6 +167,31 @@ Verdict MediaSteps::browsers() const {
     path = path_to_edges(machine_.list());
   }
   return path.value_or(Verdict{Status::skipped, {}});
+}
+
+Verdict MediaSteps::standing() const {
+  for (const auto* role : {"gateway", "client", "home"}) {
+    const auto* node = machine_.find(role);
+    if (node == nullptr || (node->role != "client" && !is_in_use(node->data))) {
+      continue;
+    }
+    const auto usage = usage_at(*node);
+    if (!usage && usage.error().code == ErrorCode::account_suspended) {
+      return {Status::broken, "the operator has erased the account, so it plays only at home",
+              "to play elsewhere again, join a new account"};
+    }
+    if (usage && flag_at(usage.value(), "suspended")) {
+      return {Status::broken, "the account is suspended, so it plays only at home",
+              "ask the operator to run `hearth account unsuspend`"};
+    }
+    if (usage && flag_at(usage.value(), "usedUp")) {
+      return {
+          Status::broken, "the account has used up its quota, so it plays only at home",
+          "wait for the next month, or ask the operator to raise it with `hearth cluster quota`"};
+    }
+    break;
+  }
+  return {Status::skipped, {}};
 }
 
 Verdict MediaSteps::device() const {

@@ -20,6 +20,8 @@ class MediaSteps {
   /// `machine` outlives it.
   explicit MediaSteps(const MachineSteps& machine) : machine_(machine) {}
 
+  /// Whether the operator serves the account. No detail: it does, or that cannot be told here.
+  [[nodiscard]] Verdict standing() const;
   [[nodiscard]] Verdict device() const;
   [[nodiscard]] Verdict gateway();
   /// Chooses the home named `wanted`, or else that of this machine, or else one that is online.

@@ -6,6 +6,7 @@
 #include "nodes/cli/export/export_text.hpp"
 #include "nodes/cli/export/exported_lists.hpp"
 #include "nodes/cli/recovery/stopped_folder.hpp"
+#include "nodes/cli/support/change_notes.hpp"
 #include "nodes/cluster/admin/known_edges.hpp"
 #include "nodes/cluster/admin/list_signing.hpp"
 #include "nodes/cluster/admin/server_files.hpp"
@@ -48,6 +49,7 @@ struct RestoreFlags {
   std::vector<std::string> kept_edges;
   std::string root;  ///< With `address`: make a whole `hearth serve` in `folder.data`.
   std::string address;
+  std::string reason;
   bool accepts_removed_root = false;
   bool dry_run = false;
   bool json = false;
@@ -434,6 +436,7 @@ Result<void> restore(const RestoreFlags& flags) {
   auto carried = kept ? Result<void>() : kept.error();
   carried = carried && acts ? carry_out(flags, scene.value()) : carried;
   if (carried && acts) {
+    note_change(directory->data(), "restore", "from " + flags.from, flags.reason);
     carried = sign_edges(directory->data(), nodes, kept.value(), std::nullopt);
   }
   if (flags.json) {
@@ -476,6 +479,7 @@ void add_restore_command(CLI::App& cluster, Invocation& invocation) {
   root->needs(address)->needs("--data");
   address->needs(root);
   add_keep_edge_option(*command, flags->kept_edges);
+  add_reason_option(*command, flags->reason);
   command->add_flag("--dry-run", flags->dry_run, "Only say what would come back, and what is lost");
   command->add_flag("--json", flags->json, "Print JSON");
   command->callback([flags, &invocation] { report(invocation, restore(*flags)); });

@@ -3,6 +3,7 @@
 #include "messages/seal/root_changes.hpp"
 #include "nodes/cli/command.hpp"
 #include "nodes/cli/recovery/stopped_folder.hpp"
+#include "nodes/cli/support/change_notes.hpp"
 #include "nodes/cluster/admin/known_edges.hpp"
 #include "nodes/cluster/admin/list_signing.hpp"
 #include "nodes/cluster/admin/recovery_plan.hpp"
@@ -42,6 +43,7 @@ struct RecoverFlags {
   std::vector<std::string> kept_edges;
   std::string yes_lose;
   std::string root;
+  std::string reason;
   bool even_if_behind = false;
   bool dry_run = false;
   bool json = false;
@@ -188,6 +190,9 @@ Result<ExitCode> recover(const RecoverFlags& flags) {
     return kept.error();
   }
   auto carried = acts ? carry_out(flags, scene.value()) : Result<void>();
+  if (carried && acts) {
+    note_change(data, "recover", "makes this directory the only voter", flags.reason);
+  }
   if (carried && !flags.dry_run) {
     carried = sign_edges(data, nodes, kept.value(), std::nullopt);
   }
@@ -227,6 +232,7 @@ void add_recover_command(CLI::App& cluster, Invocation& invocation) {
                    "other servers out")
       ->excludes("--node-list");
   add_keep_edge_option(*command, flags->kept_edges);
+  add_reason_option(*command, flags->reason);
   command->add_flag("--dry-run", flags->dry_run, "Only say what would be done, and lost");
   command->add_flag("--json", flags->json, "Print JSON");
   command->callback([flags, &invocation] {

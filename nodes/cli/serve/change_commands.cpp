@@ -3,10 +3,12 @@
 #include "messages/base/result.hpp"
 #include "nodes/cli/command.hpp"
 #include "nodes/cli/local_nodes.hpp"
+#include "nodes/cli/support/change_notes.hpp"
 #include "nodes/cluster/admin/nodes_file.hpp"
 #include "nodes/cluster/admin/server_change.hpp"
 #include "nodes/cluster/admin/server_files.hpp"
 #include "nodes/cluster/admin/server_folder.hpp"
+#include "nodes/cluster/roles/server_overview.hpp"
 #include "nodes/common/support/files/files.hpp"
 #include "nodes/common/support/text/endpoint_text.hpp"
 #include "nodes/common/support/text/json_text.hpp"
@@ -28,6 +30,7 @@ struct ChangeFlags {
   std::string data;
   std::string joining;  ///< An admission request, or a file of blocks.
   ServerChange change;
+  std::string reason;
   bool yes = false;
   bool json = false;
 };
@@ -79,16 +82,32 @@ void print_dns_records(const LocalDirectory& directory, const trust::Nodes& node
   ServeFlags remembered;
   remembered.data = directory.folder.string();
   const auto own = ServerEdge::choose(remembered);
-  std::vector<std::string> hosts;
-  for (const auto& server : servers_of({0, {}, nodes})) {
-    hosts.push_back(server.address.host);
+  if (!own || !own.value().is_on()) {
+    return;
   }
-  if (own && own.value().is_on() && hosts.size() > 1) {
+  const auto [with_edge, without_edge] = edge_hosts(directory.data, {0, {}, nodes});
+  const auto& domain = own.value().service.domain;
+  if (with_edge.size() > 1) {
     write_stderr(
         fmt::format("Replace the domain's DNS records with these, or phones depend on one "
                     "server:\n\n    {}\n\n",
-                    fmt::join(dns_records(own.value().service.domain, hosts), "\n    ")));
+                    fmt::join(dns_records(domain, with_edge), "\n    ")));
   }
+  if (!without_edge.empty()) {
+    write_stderr(fmt::format(
+        "warning: no edge runs on {}, so phones cannot connect there. Before you name such a "
+        "server in the domain's DNS records, restart it with `--domain {}`.\n",
+        fmt::join(without_edge, ", "), domain));
+  }
+}
+
+std::string subject_of(const trust::NamedChange& named) {
+  const auto leaving = named.leaving + (named.is_stolen ? ", which was stolen" : "");
+  if (named.joining.empty()) {
+    return leaving;
+  }
+  return trust::node_text(named.joining.front()) +
+         (leaving.empty() ? "" : " in place of " + leaving);
 }
 
 Result<void> run_change(const ChangeFlags& flags) {
@@ -116,6 +135,10 @@ Result<void> run_change(const ChangeFlags& flags) {
   const auto nodes = change_servers(directory.value(), change);
   if (!nodes || (change.is_dry_run && !flags.json)) {
     return nodes ? Result<void>() : nodes.error();
+  }
+  if (!change.is_dry_run) {
+    note_change(directory.value().data, change.named.joining.empty() ? "retire" : "admit",
+                subject_of(change.named), flags.reason);
   }
   print_servers(directory.value(), nodes.value(), flags.json);
   if (!change.named.joining.empty()) {
@@ -149,6 +172,7 @@ CLI::App* add_change_command(CLI::App& cluster, const char* name, const char* he
                    "File that carries the change to an offline root key, and its signature back")
       ->excludes(root);
   add_keep_edge_option(*command, change.edges.kept);
+  add_reason_option(*command, flags->reason);
   command->add_flag("--dry-run", change.is_dry_run, "Only show what would change");
   command->add_flag("--yes", flags->yes, "Confirm the change without a question");
   command->add_flag("--json", flags->json, "Print JSON");

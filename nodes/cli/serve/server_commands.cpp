@@ -2,6 +2,7 @@
 
 #include "messages/base/result.hpp"
 #include "nodes/cli/command.hpp"
+#include "nodes/cli/support/change_notes.hpp"
 #include "nodes/cluster/admin/server_folder.hpp"
 #include "nodes/common/http/public_url.hpp"
 #include "nodes/common/process/running_nodes.hpp"
@@ -20,6 +21,7 @@ namespace {
 
 struct ServerFlags {
   std::string data;
+  std::string reason;
   bool replace = false;
   bool json = false;
 };
@@ -34,6 +36,7 @@ std::string usual_server_folder() {
 Result<void> invite(ServerFolder& folder, const ServerFlags& flags) {
   if (flags.replace) {
     HEARTH_TRY(folder.replace_invitation());
+    note_change(folder.path(), "invite", "replaces the invitation", flags.reason);
   }
   HEARTH_TRY_VALUE(invitation, folder.invitation());
   const auto line = invitation_text(invitation);
@@ -105,7 +108,8 @@ void add_serve_commands(CLI::App& app, Invocation& invocation) {
   add_admin_options(*command, *flags);
   command->add_option("--log-level", flags->log_level, "How much to log [info]")
       ->check(CLI::IsMember({"debug", "info", "warning", "error", "off"}));
-  command->add_flag("--json", flags->json, "Print ports and invitation as JSON");
+  command->add_flag("--json", flags->json,
+                    "Print ports and invitation as JSON, and before them any request to admit");
   command->callback([flags, &invocation] {
     const auto ended = serve(*flags);
     invocation.exit_code = ended ? ended.value() : report_failure(ended.error());
@@ -118,6 +122,7 @@ void add_serve_commands(CLI::App& app, Invocation& invocation) {
   inviting->add_flag(
       "--replace", asked->replace,
       "Make a new one. The old one creates no more accounts; existing accounts stay");
+  add_reason_option(*inviting, asked->reason);
   inviting->callback([asked, &invocation] {
     auto folder = ServerFolder::open(asked->data.empty() ? usual_server_folder() : asked->data);
     report(invocation, folder ? invite(folder.value(), *asked) : folder.error());

@@ -3,6 +3,7 @@
 #include "messages/base/result.hpp"
 #include "nodes/cli/local_nodes.hpp"
 #include "nodes/cli/store_lookup.hpp"
+#include "nodes/cli/support/change_notes.hpp"
 #include "nodes/cluster/admin/edge_domain.hpp"
 #include "nodes/cluster/publish/apt_publisher.hpp"
 #include "nodes/cluster/publish/gdnsd_config.hpp"
@@ -22,6 +23,7 @@ namespace {
 
 struct PublishFlags {
   PublishOrder order;
+  std::string reason;
   std::string store;
   std::string data;
   bool json = false;
@@ -38,6 +40,9 @@ Result<void> run_publish(const PublishFlags& flags) {
   std::string lines;
   std::vector<std::string> entries;
   for (const auto& package : published.added) {
+    note_change(flags.data, "publish",
+                fmt::format("{} {} ({})", package.name, package.version, package.architecture),
+                flags.reason);
     lines += fmt::format("  {} {} ({})\n", package.name, package.version, package.architecture);
     entries.push_back(json_object({{"name", json_text(package.name)},
                                    {"version", json_text(package.version)},
@@ -113,6 +118,7 @@ void add_release_commands(CLI::App& app, Invocation& invocation) {
   command->add_flag("--replace", flags->order.replaces_repository,
                     "Discard the repository that is there, as after a change of key");
   command->add_flag("--json", flags->json, "Print JSON");
+  add_reason_option(*command, flags->reason);
   command->callback([flags, &invocation] { report(invocation, run_publish(*flags)); });
 
   auto* newest =

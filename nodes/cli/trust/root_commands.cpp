@@ -5,6 +5,7 @@
 #include "messages/base/result.hpp"
 #include "messages/seal/root_changes.hpp"
 #include "nodes/cli/local_nodes.hpp"
+#include "nodes/cli/support/change_notes.hpp"
 #include "nodes/cluster/admin/list_signing.hpp"
 #include "nodes/cluster/admin/node_list_text.hpp"
 #include "nodes/cluster/admin/root_replacement.hpp"
@@ -33,6 +34,7 @@ namespace fs = std::filesystem;
 struct RootFlags {
   std::string data;
   trust::RootOrder order;
+  std::string reason;
   bool lost_keys = false;
   bool yes = false;
   bool json = false;
@@ -156,6 +158,9 @@ Result<void> replace_root(const RootFlags& flags) {
   }
   HEARTH_TRY_VALUE(list, trust::sign_root_change(order, plan));
   HEARTH_TRY(publish_root_change(order, list));
+  note_change(order.folder, "replace-root",
+              "the keys have the fingerprint " + fingerprint_in_force(list.bytes, plan.cluster),
+              flags.reason);
   fmt::print(
       "\ndone: the root keys have the fingerprint {}\nnext: {}. Take {} offline, keep the new "
       "node_list and cluster.toml with each key,\ndestroy the removed key, make an export, and "
@@ -322,6 +327,7 @@ void add_root_commands(CLI::App& cluster, Invocation& invocation) {
   replace->add_option("--data", flags->data,
                       "Folder with cluster.toml and node_list [this one, or this server's]");
   add_decision_options(*replace, flags->order.decisions);
+  add_reason_option(*replace, flags->reason);
   replace->add_flag("--yes", flags->yes, "Do not ask");
   replace->callback([flags, &invocation] { report(invocation, replace_root(*flags)); });
 

@@ -5,6 +5,7 @@
 #include "messages/envelope/codec.hpp"
 #include "nodes/common/process/operator_socket.hpp"
 #include "nodes/common/process/running_nodes.hpp"
+#include "nodes/common/support/program/exit_code.hpp"
 
 #include <algorithm>
 #include <poll.h>
@@ -153,6 +154,28 @@ Result<replication::MembersProposed> ClusterClient::change(
 
 Result<directory::UsageShown> ClusterClient::change(const directory::AccountQuota& change) const {
   return expect<directory::UsageShown>(ask({change}));
+}
+
+Result<void> ClusterClient::change(const directory::EraseAccount& erasure) const {
+  HEARTH_TRY(expect<Accepted>(ask({erasure})));
+  return {};
+}
+
+Result<directory::SupportAnswer> ClusterClient::ask_support(
+    directory::SupportQuestion question) const {
+  auto answered =
+      expect<directory::SupportAnswered>(ask({directory::AskSupport{std::move(question)}}));
+  if (!answered && answered.error().code == ErrorCode::message_malformed) {
+    return Error{ErrorCode::version_unsupported,
+                 "the running directory is of another release than this command: restart it"};
+  }
+  HEARTH_TRY(answered);
+  if (answered.value().is_stale && !std::exchange(was_stale_, true)) {
+    write_stderr(
+        "warning: this directory does not hear the leaders, so what it knows may be out of date: "
+        "run `hearth cluster check`\n");
+  }
+  return std::move(answered.value().answer);
 }
 
 }  // namespace hearth::cli

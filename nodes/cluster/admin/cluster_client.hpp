@@ -36,6 +36,20 @@ class ClusterClient {
       const replication::ChangeMembers& change) const;
   /// Likewise; how it is then. Errors: `account_unknown`, `no_quorum`; or the above.
   [[nodiscard]] Result<directory::UsageShown> change(const directory::AccountQuota& change) const;
+  /// Likewise. Errors: `not_allowed`, `no_quorum`; or the above.
+  [[nodiscard]] Result<void> change(const directory::EraseAccount& erasure) const;
+
+  /// One page of what the directory has itself. It warns once on stderr if that may be out of date.
+  /// Errors: those of `SupportQueries`; or the above.
+  template <class Answer>
+  [[nodiscard]] Result<Answer> support(directory::SupportQuestion question) const {
+    HEARTH_TRY_VALUE(answered, ask_support(std::move(question)));
+    auto* answer = std::get_if<Answer>(&answered);
+    return answer != nullptr ? Result<Answer>(std::move(*answer))
+                             : Error{ErrorCode::message_malformed, "another answer than asked for"};
+  }
+  /// Whether an answer of `support` came from a directory that was not up to date.
+  [[nodiscard]] bool was_stale() const { return was_stale_; }
 
  private:
   explicit ClusterClient(std::vector<std::filesystem::path> sockets)
@@ -44,8 +58,11 @@ class ClusterClient {
   [[nodiscard]] Result<std::string> send(std::string_view text) const;
   [[nodiscard]] Result<replication::OperatorAnswer> ask(
       const replication::OperatorOrder& order) const;
+  [[nodiscard]] Result<directory::SupportAnswer> ask_support(
+      directory::SupportQuestion question) const;
 
   std::vector<std::filesystem::path> sockets_;  // at least one
+  mutable bool was_stale_ = false;
 };
 
 }  // namespace hearth::cli

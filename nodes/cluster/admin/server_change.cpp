@@ -217,7 +217,8 @@ Result<trust::Nodes> change_servers(const LocalDirectory& directory, const Serve
     write_stderr("If the directory that leaves exports the accounts, move that timer.\n");
   }
   Result<ChangeSigner> signer = ChangeSigner();
-  if (signs && !change.is_dry_run) {
+  // A rehearsal needs no key, but one that is given must be one that the real command would take.
+  if (signs && (!change.is_dry_run || !change.root.empty())) {
     signer = change.offline.empty()
                  ? ChangeSigner::with_key(directory, change.root, newest)
                  : ChangeSigner::with_request(directory, change.offline, newest, plan);

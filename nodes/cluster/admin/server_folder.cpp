@@ -85,13 +85,6 @@ Result<void> ServerFolder::found(const fs::path& path, const ServerEntry& server
 }
 
 Result<void> ServerFolder::join(const fs::path& path, const Invitation& invitation) {
-  // A command line that is used at every start may hold an invitation that was replaced here.
-  if (const auto known = is_set_up(path) ? open(path) : Error{ErrorCode::not_found, {}};
-      known && known.value().invitation()) {
-    auto kept = invitation;
-    kept.secret = known.value().invitation().value().secret;
-    return account::join_cluster(kept, path);
-  }
   HEARTH_TRY(account::join_cluster(invitation, path));
   HEARTH_TRY_VALUE(folder, open(path));
   auto& cluster = folder.cluster_;
@@ -105,7 +98,29 @@ Result<void> ServerFolder::join(const fs::path& path, const Invitation& invitati
   return save_cluster(path / trust::cluster_file, cluster);
 }
 
+Result<void> ServerFolder::keep_invitation(Invitation given) const {
+  // A command line that is used at every start may hold an invitation that was replaced here.
+  if (const auto current = invitation()) {
+    given.secret = current.value().secret;
+  }
+  return account::join_cluster(given, path_);
+}
+
 Result<ServerFolder> ServerFolder::open(const fs::path& path) {
+  HEARTH_TRY_VALUE(folder, read(path));
+  HEARTH_TRY(folder.store_list());
+  return std::move(folder);
+}
+
+Result<void> ServerFolder::store_list() const {
+  const auto filed = read_file(path_ / server_list_file, nodes_.bytes.size());
+  return filed && filed.value() == nodes_.bytes
+             ? Result<void>()
+             : write_file(path_ / server_list_file, nodes_.bytes, 0644);
+}
+
+Result<ServerFolder> ServerFolder::read(const fs::path& path,
+                                        const std::vector<seal::Endpoint>& more) {
   HEARTH_TRY(check_owner(path));
   if (const auto found = role_of_folder(path); !found || found.value() != role) {
     return Error{
@@ -116,12 +131,13 @@ Result<ServerFolder> ServerFolder::open(const fs::path& path) {
   }
   HEARTH_TRY_VALUE(cluster, load_cluster(path / trust::cluster_file));
   HEARTH_TRY_VALUE(filed, load_node_list(path / server_list_file, cluster));
-  auto nodes = refresh_node_list(newest_node_list(filed, path / "directory", cluster), cluster,
-                                 path, Refresh::thorough);
-  if (nodes.bytes != filed.bytes) {
-    HEARTH_TRY(write_file(path / server_list_file, nodes.bytes, 0644));
+  const auto known = newest_node_list(filed, path / "directory", cluster);
+  auto asked = known;
+  for (const auto& address : more) {
+    asked.list.nodes.edit().push_back({{}, Role::directory, {}, {address}, {}});
   }
-  return ServerFolder(path, std::move(cluster), std::move(nodes));
+  const auto fresh = refresh_node_list(asked, cluster, path, Refresh::thorough);
+  return ServerFolder(path, std::move(cluster), fresh.bytes == known.bytes ? known : fresh);
 }
 
 std::optional<ServerEntry> ServerFolder::find(const NodeId& directory) const {

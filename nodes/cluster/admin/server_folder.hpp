@@ -33,9 +33,18 @@ class ServerFolder {
   [[nodiscard]] static Result<void> join(const std::filesystem::path& path,
                                          const Invitation& invitation);
 
-  /// Reads the folder, and brings its list up to date with the running servers. Errors:
-  /// `not_found`, `not_allowed` (the folder is another user's), those of reading and writing.
+  /// Reads the folder, and asks the running servers and those at `more` for a newer list. It writes
+  /// nothing. Errors: `not_found`, `not_allowed` (the folder is another user's), those of reading.
+  [[nodiscard]] static Result<ServerFolder> read(const std::filesystem::path& path,
+                                                 const std::vector<seal::Endpoint>& more = {});
+  /// `read`, then `store_list`.
   [[nodiscard]] static Result<ServerFolder> open(const std::filesystem::path& path);
+
+  /// Writes the list that `read` has found into the folder.
+  [[nodiscard]] Result<void> store_list() const;
+  /// Stores the addresses of `given`, and its secret unless the folder has the current one.
+  /// Errors: those of `join_cluster`.
+  [[nodiscard]] Result<void> keep_invitation(Invitation given) const;
 
   [[nodiscard]] const std::filesystem::path& path() const { return path_; }
   [[nodiscard]] const seal::NodeList& list() const { return nodes_.list; }

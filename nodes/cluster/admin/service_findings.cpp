@@ -32,6 +32,11 @@ std::string host_of(const seal::ListedNode& node, const seal::NodeList& list) {
   return to_text(address);
 }
 
+std::string region_shown(const std::string& region, const seal::NodeList& list) {
+  const auto first = std::ranges::find(list.nodes, region, &seal::ListedNode::region);
+  return region.starts_with("site-") && first != list.nodes.end() ? host_of(*first, list) : region;
+}
+
 std::string with_hosts(std::string text, const seal::NodeList& list) {
   for (const auto& node : list.nodes) {
     const auto id = fmt::format(" ({:.8})", to_text(node.id()));

@@ -13,6 +13,9 @@ namespace hearth::cli {
 /// The host of `node`. It has the first port of its server if another server shares the host.
 [[nodiscard]] std::string host_of(const seal::ListedNode& node, const seal::NodeList& list);
 
+/// A region that `hearth serve` made up tells the operator nothing, so its host stands in for it.
+[[nodiscard]] std::string region_shown(const std::string& region, const seal::NodeList& list);
+
 /// `text` with the host in every label "REGION (ID)" of a listed node. The host replaces a region
 /// that `hearth serve` made up, and follows one that the operator chose unless it is 127.0.0.1.
 [[nodiscard]] std::string with_hosts(std::string text, const seal::NodeList& list);

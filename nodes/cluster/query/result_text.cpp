@@ -1,6 +1,7 @@
 #include "nodes/cluster/query/result_text.hpp"
 
 #include "messages/base/outside_text.hpp"
+#include "messages/base/text.hpp"
 
 #include <algorithm>
 #include <array>
@@ -20,6 +21,14 @@ bool may_be_formula(std::string_view text) {
                      [text](std::string_view start) { return text.starts_with(start); });
 }
 
+std::size_t characters_in(std::string_view utf8) {
+  return static_cast<std::size_t>(std::count_if(utf8.begin(), utf8.end(), [](char c) {
+    return (static_cast<unsigned>(c) & 0xC0U) != 0x80U;
+  }));
+}
+
+}  // namespace
+
 std::string csv_cell(std::string_view text, bool is_number) {
   if (is_number && text.find_first_not_of("0123456789.e+-") == std::string_view::npos) {
     return std::string(text);
@@ -33,13 +42,18 @@ std::string csv_cell(std::string_view text, bool is_number) {
   return needs_quotes ? '"' + cell + '"' : cell;
 }
 
-std::size_t characters_in(std::string_view utf8) {
-  return static_cast<std::size_t>(std::count_if(utf8.begin(), utf8.end(), [](char c) {
-    return (static_cast<unsigned>(c) & 0xC0U) != 0x80U;
-  }));
+std::string csv_name_cell(std::string_view name) {
+  const auto lower = ascii_lower(name);
+  // "007", "1e5", "May 4", "(1)" and "true" would all become values, and lose their spelling.
+  static constexpr std::array<std::string_view, 12> months = {
+      "jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec"};
+  const bool has_digit = lower.find_first_of("0123456789") != std::string::npos;
+  const bool begins_as_word = !lower.empty() && static_cast<unsigned char>(lower.front()) >= 'a';
+  const bool may_be_value =
+      lower == "true" || lower == "false" ||
+      (has_digit && (!begins_as_word || std::ranges::contains(months, lower.substr(0, 3))));
+  return csv_cell(may_be_value ? "'" + std::string(name) : std::string(name), false);
 }
-
-}  // namespace
 
 std::string table_text(const ResultTable& table) {
   std::vector<std::vector<std::string>> lines(1);

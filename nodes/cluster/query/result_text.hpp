@@ -26,6 +26,11 @@ struct ResultTable {
 /// would take for a formula gets an apostrophe in front.
 [[nodiscard]] std::string csv_text(const ResultTable& table);
 
+/// One cell of `csv_text`.
+[[nodiscard]] std::string csv_cell(std::string_view text, bool is_number);
+/// Likewise, with an apostrophe also before a name that may be taken for a number or a date.
+[[nodiscard]] std::string csv_name_cell(std::string_view name);
+
 /// DuckDB's JSON with null in place of NaN and Infinity, which JSON does not have.
 [[nodiscard]] std::string strict_json(std::string_view json);
 

@@ -1,6 +1,7 @@
 #include "actors/replication/quorum_recovery.hpp"
 #include "actors/replication/replicas.hpp"
 #include "actors/roles/directory_roles.hpp"
+#include "messages/seal/root_changes.hpp"
 #include "nodes/cluster/admin/server_files.hpp"
 #include "nodes/cluster/admin/service_findings.hpp"
 #include "nodes/cluster/events/event_dump.hpp"
@@ -8,6 +9,7 @@
 #include "nodes/cluster/roles/certificate_file.hpp"
 #include "nodes/cluster/roles/certificate_orders.hpp"
 #include "nodes/cluster/roles/export_health.hpp"
+#include "nodes/cluster/roles/history_sender.hpp"
 #include "nodes/cluster/roles/replica_health.hpp"
 #include "nodes/cluster/roles/roles.hpp"
 #include "nodes/cluster/roles/roster.hpp"
@@ -83,6 +85,22 @@ std::function<Result<void>()> log_copier(const NodeProcess& process) {
   return [&process] { return process.log().copy_to(LogCopy::path_in(process.data()).string()); };
 }
 
+std::function<void(TelemetryEvent)> event_emitter(
+    NodeProcess& process, const std::shared_ptr<EventDump>& dump,
+    const std::shared_ptr<CertificateOrders>& orders) {
+  return [&process, dump, orders](TelemetryEvent event) {
+    orders->take(event, process.metrics());
+    dump->emit(std::move(event));
+  };
+}
+
+/// A key that the newest list has removed is no root key any more.
+std::function<bool(const SigningKey&)> root_check(const NodeProcess& process) {
+  return [&process, pinned = process.roots()](const SigningKey& key) {
+    return std::ranges::contains(seal::root_history(process.signed_list(), pinned).back(), key);
+  };
+}
+
 }  // namespace
 
 Result<void> run_directory(const DirectoryOptions& options, StopSignals& stop) {
@@ -97,10 +115,7 @@ Result<void> run_directory(const DirectoryOptions& options, StopSignals& stop) {
     return dump.error();
   }
   const auto orders = std::make_shared<CertificateOrders>();
-  const auto emit = [events = dump.value(), orders, &process](TelemetryEvent event) {
-    orders->take(event, process.metrics());
-    events->emit(std::move(event));
-  };
+  const auto emit = event_emitter(process, dump.value(), orders);
   const ServiceFiles files(process.identity().id, process.data(),
                            options.node.store ? options.node.store->location() : "");
   const auto& service = files.view();
@@ -115,34 +130,37 @@ Result<void> run_directory(const DirectoryOptions& options, StopSignals& stop) {
   };
   ActorInput<replication::OperatorRequest> input;
   const auto post = [&input](replication::OperatorRequest order) { input.post(std::move(order)); };
-  auto listening = OperatorSocket::serve(process.data(), {post, log_copier(process), checks});
-  if (!listening) {
-    return listening.error();
-  }
-  auto& socket = *listening.value();
+  HEARTH_TRY_VALUE(listening,
+                   OperatorSocket::serve(process.data(), {post, log_copier(process), checks}));
+  auto& socket = *listening;
   const auto groups = process.membership().groups;
   const auto replicas = std::make_shared<ReplicaHealth>(
       groups, post, emit, replication::highest_term(process.log(), groups) > 0);
   process.watch(replicas);
   process.watch(std::make_shared<ExportHealth>(process.data()));
-  const auto answer = [&socket, replicas](const replication::OperatorReply& reply) {
-    reply.id == ReplicaHealth::request_id ? replicas->take(reply.answer) : socket.answer(reply);
+  const auto history = std::make_shared<HistorySender>(process, *service, post);
+  process.watch(history);
+  const auto answer = [&socket, replicas, history](const replication::OperatorReply& reply) {
+    if (reply.id == ReplicaHealth::request_id) {
+      replicas->take(reply.answer);
+    } else if (!history->take(reply)) {
+      socket.answer(reply);
+    }
   };
-  auto admission = admission_actors(process, options.admission);
-  if (!admission) {
-    return admission.error();
-  }
+  HEARTH_TRY_VALUE(admission, admission_actors(process, options.admission));
   PasswordWorkers passwords;
   AvatarWorkers avatars(options.node.store);
-  auto actors = directory_actors(
-      process.membership(), process.clock(),
-      {answer, input.spawned(), [&process] { return process.clock_ahead(); }, emit,
-       [&overview](auto leader) { overview.watch_leader(std::move(leader)); }},
-      [&passwords](directory::DerivePassword wanted, PasswordWorkers::Done done) {
-        passwords.work(std::move(wanted), std::move(done));
-      },
-      {.avatars = options.node.store ? avatars.port() : nullptr, .service = service});
-  actors.insert(actors.end(), admission.value().begin(), admission.value().end());
+  auto actors =
+      directory_actors(process.membership(), process.clock(),
+                       {answer, input.spawned(), [&process] { return process.clock_ahead(); }, emit,
+                        [&overview](auto leader) { overview.watch_leader(std::move(leader)); }},
+                       [&passwords](directory::DerivePassword wanted, PasswordWorkers::Done done) {
+                         passwords.work(std::move(wanted), std::move(done));
+                       },
+                       {.avatars = options.node.store ? avatars.port() : nullptr,
+                        .service = service,
+                        .is_root = root_check(process)});
+  actors.insert(actors.end(), admission.begin(), admission.end());
   actors.insert(actors.end(), {dump.value()->actor(), roster.actor()});
   auto served = process.start(std::move(actors), [service] { return service->homes_online(); });
   if (served) {

@@ -1,5 +1,6 @@
 #include "nodes/cluster/roles/server_overview.hpp"
 
+#include "nodes/cluster/admin/server_entry.hpp"
 #include "nodes/cluster/admin/service_findings.hpp"
 #include "nodes/common/link/list_fetch.hpp"
 #include "nodes/common/support/files/files.hpp"
@@ -7,6 +8,7 @@
 #include "nodes/common/support/program/version.hpp"
 #include "nodes/common/support/text/json_text.hpp"
 #include "nodes/common/support/text/terminal.hpp"
+#include "storage/input/bounded_json.hpp"
 
 #include <algorithm>
 #include <map>
@@ -18,12 +20,6 @@ namespace {
 constexpr const char* overview_folder = "overview";
 /// A directory answers from memory, so one that takes longer hangs, and the page asks another.
 constexpr Millis overview_patience{1000};
-
-/// A region that `hearth serve` made up tells the operator nothing, so its host stands in for it.
-std::string region_shown(const std::string& region, const seal::NodeList& list) {
-  const auto first = std::ranges::find(list.nodes, region, &seal::ListedNode::region);
-  return region.starts_with("site-") && first != list.nodes.end() ? host_of(*first, list) : region;
-}
 
 /// The directory of the `hearth serve` to which `edge` belongs, or null. While that server is down,
 /// only the region that it has made up tells.
@@ -130,10 +126,31 @@ std::string ServerOverview::servers_json(bool with_details) const {
   }
   const bool is_exported =
       std::ranges::any_of(known.loads, [](const auto& each) { return each.second.exports; });
+  std::vector<std::string> without_edge;
+  for (const auto& [id, voice] : service.directories) {
+    if (voice.own_edge.is_zero()) {
+      without_edge.push_back(json_text(to_text(id).substr(0, 8)));
+    }
+  }
   return json_object({{"name", json_text(cluster_name_)},
+                      {"withoutEdge", json_array(without_edge)},
                       {"exportedElsewhere", json_bool(is_exported)},
                       {"domain", json_text(service.record.edges.domain)},
                       {"servers", json_array(servers)}});
+}
+
+EdgeHosts edge_hosts(const std::filesystem::path& data, const seal::NodeList& list) {
+  const auto told = ask_server_overview(data);
+  const auto overview = input::json_or_null<nlohmann::json>(told ? told.value() : "");
+  const auto without = overview.is_object() ? overview.value("withoutEdge", nlohmann::json::array())
+                                            : nlohmann::json::array();
+  EdgeHosts hosts;
+  for (const auto& server : servers_of(list)) {
+    const bool lacks_edge = std::ranges::any_of(
+        without, [&server](const auto& id) { return id == to_text(server.id()).substr(0, 8); });
+    (lacks_edge ? hosts.without_edge : hosts.with_edge).push_back(server.address.host);
+  }
+  return hosts;
 }
 
 Result<std::string> ask_server_overview(const std::filesystem::path& data) {

@@ -36,6 +36,15 @@ class ServerOverview {
   std::unique_ptr<OrderDesk> desk_;  ///< Last, because its thread uses the others.
 };
 
+/// The public hosts of the servers of `hearth serve`. One that is down counts as having an edge.
+struct EdgeHosts {
+  std::vector<std::string> with_edge;
+  std::vector<std::string> without_edge;
+};
+
+/// Sorts the servers of `list` by what they have told the running directory in `data`.
+[[nodiscard]] EdgeHosts edge_hosts(const std::filesystem::path& data, const seal::NodeList& list);
+
 /// The answer of the running directory in `data`: the JSON of docs/dev/formats/roster.md.
 /// Errors: those of `give_order`.
 [[nodiscard]] Result<std::string> ask_server_overview(const std::filesystem::path& data);

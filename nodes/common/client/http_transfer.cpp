@@ -167,6 +167,12 @@ Result<void> perform(CURL* easy, const TransferRequest& request) {
   if (code == CURLE_OK) {
     return {};
   }
+  // libcurl has no code for a TLS alert, and quotes OpenSSL's name of it.
+  if (code == CURLE_SSL_CONNECT_ERROR && !request.is_outside &&
+      std::string_view(said.data()).contains("alert access denied")) {
+    return Error{ErrorCode::quota_exceeded,
+                 origin_in(request.url) + ": the account is suspended or has used up its quota"};
+  }
   long sent_bytes = 0;
   curl_easy_getinfo(easy, CURLINFO_REQUEST_SIZE, &sent_bytes);
   return request.trusted_root && sent_bytes == 0 ? handshake_error(code, said.data())

@@ -12,7 +12,11 @@ namespace hearth::cli {
 namespace {
 
 std::string text_of(const replication::OperatorAnswer& answer) {
-  const auto bytes = encode(answer);
+  auto bytes = encode(answer);
+  if (bytes.size() > order_bytes_max) {
+    bytes = encode(replication::OperatorAnswer{
+        Error{ErrorCode::limit_reached, "the answer is larger than the 64 KiB of a packet"}});
+  }
   return {bytes.begin(), bytes.end()};
 }
 

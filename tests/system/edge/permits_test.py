@@ -54,7 +54,8 @@ class RetiredSignerTest(unittest.TestCase):
         request = self.second.start("serve", "--public", "127.0.0.1:21020", "--join", invitation,
                                     "--store", self.second.data / "store",
                                     until=r"cluster admit '(\S+)'")[1]
-        self.first.operate("cluster", "admit", request)
+        self.admitted = self.first.attempt("cluster", "admit", request, "--data", self.first.data)
+        self.assertEqual(self.admitted.returncode, OK, self.admitted.stderr)
         self.retire = ("cluster", "retire", "127.0.0.1:21000", "--yes", "--root",
                        self.first.data / "root-1.key", "--data", self.second.data)
 
@@ -79,6 +80,10 @@ class RetiredSignerTest(unittest.TestCase):
             checked = self.second.attempt("cluster", "check", "--data", self.second.data)
             return checked.returncode == code and checked.stdout
         return wait_for(f"the check to exit with {code}", ended, pause=0.3)
+
+    def test_a_server_without_an_edge_gets_no_dns_record(self):
+        self.assertIn("no edge runs on 127.0.0.1", self.admitted.stderr)
+        self.assertNotIn("Replace the domain's DNS records", self.admitted.stderr)
 
     def test_only_the_edge_that_the_operator_confirms_serves_on(self):
         own, stolen = self.edge("own"), self.edge("stolen")

@@ -23,6 +23,10 @@ def accepts(port):
     return True
 
 
+def files_in(folder):
+    return {file: file.read_bytes() for file in folder.rglob("*") if file.is_file()}
+
+
 class LeftBehindTest(RootSite):
     def add(self, name, address, *flags):
         server = self.machine(name)
@@ -68,14 +72,14 @@ class LeftBehindTest(RootSite):
         self.assertIn("nothing to do", self.signed("recover"))
         self.server.start("serve", until="Hearth serves")
         self.sign_up("cid")
+        self.assertEqual(self.server.operate("cluster", "history").count(" recover "), 1)
 
-        log = second.data / "directory/log"
-        before = {file: file.read_bytes() for file in log.iterdir()}
+        before = files_in(second.data)
         for flags in ([], ["--public", SECOND, "--join", self.invitation]):
             said = second.operate("serve", *flags, code=CONFLICT)
             self.assertIn("start with an empty one", said)
             self.assertNotIn("cluster admit", said)
-        self.assertEqual({file: file.read_bytes() for file in log.iterdir()}, before)
+            self.assertEqual(files_in(second.data), before, flags)
 
         self.add("empty", SECOND)
         self.sign_up("dan")
@@ -89,6 +93,9 @@ class LeftBehindTest(RootSite):
         wait_for("a closed port", lambda: not accepts(21443), pause=0.2)
         wait_for("a page with only the server that stays",
                  lambda: [each["up"] for each in self.servers_on_the_page()] == [True, True])
+        checked = second.attempt("cluster", "check")
+        self.assertIn("no longer in the node list", checked.stdout)
+        self.assertNotRegex(checked.stdout + checked.stderr, "recover|lost")
         self.signed("admit", second.request)
         wait_for("an open port", lambda: accepts(21443), pause=0.2)
 
