@@ -1,5 +1,5 @@
 """A directory with a million accounts: how long it takes to start, how much memory it needs, and
-how fast a new replica gets them. No peer: the goals are absolute.
+how fast an operator and a new replica get them. No peer: the goals are absolute.
 
 The accounts are written by real replicas into the log of a directory that founds a cluster alone.
 A second directory is listed and is no member: in its name homes ask for certificates, and where
@@ -9,6 +9,7 @@ import os
 import pathlib
 import shutil
 import socket
+import statistics
 import subprocess
 import sys
 import tempfile
@@ -106,6 +107,33 @@ def row(metric, value):
     print(f"{metric}  {value:.1f}  -  -  1", flush=True)
 
 
+def command_ms(cluster, number):
+    """One command that the leader of an account's group answers."""
+    begin = time.monotonic()
+    run(HEARTH, "cluster", "quota", f"household-{number:08}", "--data", cluster.folder / "first")
+    return 1000 * (time.monotonic() - begin)
+
+
+def list_accounts(cluster, directory, accounts):
+    """Lists all accounts, while another operator gives a command ten times a second."""
+    idle = [command_ms(cluster, number) for number in range(20)]
+    memory, begin, busy = memory_mib(directory), time.monotonic(), []
+    with open(cluster.folder / "accounts.csv", "w+b") as table:
+        listing = subprocess.Popen([HEARTH, "cluster", "accounts", "--csv", "--data",
+                                    cluster.folder / "first"], stdout=table)
+        while not (ended := os.wait4(listing.pid, os.WNOHANG))[0]:
+            busy.append(command_ms(cluster, len(busy) * 7919 % accounts))
+            time.sleep(0.1)
+        row("accounts.list_s", time.monotonic() - begin)
+        table.seek(0)
+        if ended[1] != 0 or sum(1 for _ in table) != accounts + 1:
+            sys.exit("accounts_bench: the list lacks accounts")
+    row("accounts.list_more_mib", memory_mib(directory) - memory + ended[2].ru_maxrss / 1024)
+    row("accounts.command_idle_ms", statistics.median(idle))
+    row("accounts.command_listing_ms", statistics.median(busy))
+    row("accounts.command_listing_max_ms", max(busy))
+
+
 class Asker:
     """Asks in the name of the second directory, which does not run yet."""
 
@@ -144,6 +172,7 @@ def measure(cluster, accounts, asked):
     asker.expect("asked")
     row("accounts.memory_mib", memory_mib(first))
     asker.process.wait()
+    list_accounts(cluster, first, accounts)
 
     second = cluster.start("second")
     wait_for_listener("second")
