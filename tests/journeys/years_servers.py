@@ -102,7 +102,8 @@ class Servers:
             print(f"\n--- {log}\n{log.read_text(errors='replace')[-2000:]}")
 
     def machine(self, name, host):
-        path = f"{Path(os.environ['HEARTH_PROGRAM']).parent}:/usr/bin"
+        """A link `hearth` in the machine's folder makes it run another release."""
+        path = f"{self.work / name}:{Path(os.environ['HEARTH_PROGRAM']).parent}:/usr/bin"
         made = Machine(self.work / name, enter=network.enter(host) + AS_USER, path=path)
         self.stack.callback(made.close)
         return made
@@ -111,10 +112,10 @@ class Servers:
         self.invitation = self.running[admitter].hearth("invite").strip()
         server = self.running[host] = self.machine(name, host)
         request = server.start("serve", "--public", HOSTS[host], "--domain", DOMAIN, "--join",
-                               self.invitation, "--store", DATA / "server/store",
-                               until=r"cluster admit '(\S+)'")[1]
-        self.running[admitter].hearth("cluster", "admit", request, "--yes",
-                                      "--root", self.offline / "root-1.key")
+                               self.invitation, "--store", DATA / "server/store", "--json",
+                               until=r'{"admissionRequest".*}')[0]
+        self.running[admitter].hearth("cluster", "admit", json.loads(request)["admissionRequest"],
+                                      "--yes", "--root", self.offline / "root-1.key")
 
     def lose(self, host):
         server = self.running.pop(host)
