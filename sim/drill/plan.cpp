@@ -70,7 +70,7 @@ const std::vector<Probe>& probes() {
       {"presence.age_p99", ProbeUnit::duration_ms, "how old what directories know of homes is"},
       {"session.connected_ratio", ProbeUnit::ratio, "clients with a session at their home"},
       {"stream.success_ratio", ProbeUnit::ratio, "streams whose bytes arrive in time"},
-      {"stream.open_p99", ProbeUnit::duration_ms, "time to a stream's first byte"},
+      {"stream.open_p99", ProbeUnit::duration_ms, "time until a stream's player starts"},
       {"stream.gap_p95", ProbeUnit::duration_ms, "longest silence of an open stream"},
       {"stream.rebuffer_ratio", ProbeUnit::ratio, "time that players waited, of time played"},
       {"edge.success_ratio", ProbeUnit::ratio, "requests of phones and screens answered in time"},

@@ -126,7 +126,7 @@ void ProbeMeter::ended(const Wait& wait, Instant at, std::optional<Millis> took)
   if (wait.kind == Kind::page) {
     pages_by_home_[wait.subject] = pages_by_client_[wait.client] = {at, took ? 1.0 : 0.0};
   } else if (wait.kind == Kind::opening && took) {
-    open_streams_[wait.subject] = {wait.client, at, std::nullopt};
+    open_streams_[wait.subject] = {wait.client, std::nullopt};
     streams_by_client_[wait.client].insert(wait.subject);
   } else if (wait.kind == Kind::gap && !took) {
     open_streams_.erase(wait.subject);
@@ -166,9 +166,7 @@ void ProbeMeter::drop_client(std::uint64_t client) {
 }
 
 void ProbeMeter::stream_starved(std::uint64_t stream, Instant at) {
-  const auto found = open_streams_.find(stream);
-  // A stream that has just opened is still filling its buffer.
-  if (found != open_streams_.end() && at - found->second.opened_at > deadline) {
+  if (const auto found = open_streams_.find(stream); found != open_streams_.end()) {
     auto& open = found->second;
     if (!open.starved_at || at - *open.starved_at > window_min) {
       open.starved_since = at;

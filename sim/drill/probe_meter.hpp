@@ -26,6 +26,8 @@ class ProbeMeter final {
   static constexpr Millis deadline{1000};
   /// A shorter silence of a stream is not a gap.
   static constexpr Millis gap_min{200};
+  /// A player starts when it has so much of its media. An opening lasts until then.
+  static constexpr Millis start_buffer{1000};
 
   /// The bounds supply the windows and deadlines.
   void set_bounds(std::vector<SteadyState> bounds);
@@ -71,7 +73,6 @@ class ProbeMeter final {
   };
   struct OpenStream {
     std::uint64_t client = 0;
-    Instant opened_at;
     std::optional<Instant> starved_at;
     Instant starved_since = {};  ///< When the player began to run short again and again.
   };

@@ -69,7 +69,7 @@ std::string users_text(const Users& users) {
 
 std::string longest_text(const LongestWait& longest) {
   // In the order of `Wait::Kind`.
-  constexpr std::array awaited{"a page", "an account command", "a stream's first byte",
+  constexpr std::array awaited{"a page", "an account command", "a stream to start",
                                "a stream to go on", "an answer through an edge"};
   return fmt::format("The longest wait began at {}, when {} waited for {}{}.",
                      spoken(longest.since), longest.user,

@@ -17,7 +17,7 @@ namespace hearth::drill {
 
 /// Wait identifies something that a user waits for.
 struct Wait {
-  /// An `opening` lasts until a stream's first byte, a `gap` until the next byte of an open stream.
+  /// An `opening` lasts until the player starts, a `gap` until the next byte of an open stream.
   /// With `edge`, a phone or a screen waits for its home's answer.
   enum class Kind : std::uint8_t { page, command, opening, gap, edge };
 

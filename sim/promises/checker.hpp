@@ -24,6 +24,7 @@ class Checker : public Observer {
   void page_shown(const NodeId&, const NodeId&, const home::ItemsPage&) override {}
   void playback_asked(const PlaybackStart&) override {}
   void playback_began(PlaybackId, Millis) override {}
+  void player_started(PlaybackId, Millis) override {}
   void bytes_played(PlaybackId, const ItemVersion&, std::uint64_t, BytesView) override {}
   void playback_broke(PlaybackId, const Error&) override {}
   void playback_resumed(PlaybackId, Millis) override {}

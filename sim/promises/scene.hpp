@@ -27,6 +27,7 @@ struct Playback {
   bool began = false;
   std::optional<Instant> broken_since;
   Instant asked_at{};
+  bool plays = false;  ///< Until then, all waiting is for the start, also that after a break.
 };
 
 /// Surge is a `load.surge` that lasts.

@@ -106,7 +106,7 @@ std::uint64_t Record::number_of(const NodeId& node) {
 }
 
 drill::Wait Record::wait_of(const Playback& playback) {
-  return {playback.began ? WaitKind::gap : WaitKind::opening, number_of(playback.start.client),
+  return {playback.plays ? WaitKind::gap : WaitKind::opening, number_of(playback.start.client),
           playback.start.playback};
 }
 
@@ -166,15 +166,22 @@ void Record::playback_asked(const PlaybackStart& start) {
 void Record::playback_began(PlaybackId playback, Millis took) {
   tell(&Checker::playback_began, playback, took);
   auto& one = scene_->playing.at(playback);
-  const auto opening = wait_of(one);
   one.began = true;
   begun_.insert(playback);
   note(one.start.client, "first byte", static_cast<std::uint64_t>(took.count()));
   if (!scene_->are_of_one_household(one.start.client, one.start.home)) {
     ++counters_["first byte of others"];
-    return;
   }
-  meter_.ended(opening, now(), took);
+}
+
+void Record::player_started(PlaybackId playback, Millis took) {
+  tell(&Checker::player_started, playback, took);
+  auto& one = scene_->playing.at(playback);
+  note(one.start.client, "player starts", static_cast<std::uint64_t>(took.count()));
+  if (scene_->are_of_one_household(one.start.client, one.start.home)) {
+    meter_.ended(wait_of(one), now(), took);
+  }
+  one.plays = true;
 }
 
 void Record::bytes_played(PlaybackId playback, const ItemVersion& version, std::uint64_t offset,
@@ -192,7 +199,7 @@ void Record::playback_broke(PlaybackId playback, const Error& error) {
   if (is_own && one.began && !one.broken_since) {  // else it may have ended with a share
     one.broken_since = now();
     ++breaks_;
-    if (is_entitled(one.start.client, one.start.home)) {
+    if (one.plays && is_entitled(one.start.client, one.start.home)) {
       meter_.began(wait_of(one), now());
     }
   }
@@ -204,17 +211,19 @@ void Record::playback_resumed(PlaybackId playback, Millis gap) {
   note(one.start.client, "stream goes on", static_cast<std::uint64_t>(gap.count()));
   if (std::exchange(one.broken_since, std::nullopt)) {
     ++resumes_;
-    meter_.ended(wait_of(one), now(), gap);
+    if (one.plays) {
+      meter_.ended(wait_of(one), now(), gap);
+    }
   }
 }
 
 void Record::player_went_on(PlaybackId playback, bool waited) {
   tell(&Checker::player_went_on, playback, waited);
   meter_.player_stepped(now(), waited);
-  if (waited) {
-    ++counters_["waits"];
-    const auto found = scene_->playing.find(playback);
-    if (found != scene_->playing.end() && !scene_->is_revoked(found->second.start.client)) {
+  if (const auto found = scene_->playing.find(playback); waited && found != scene_->playing.end()) {
+    const auto& client = found->second.start.client;
+    note(client, "player runs short", found->second.offset);
+    if (!scene_->is_revoked(client)) {
       meter_.stream_starved(playback, now());
     }
   }

@@ -54,6 +54,7 @@ class Record final : public Observer {
   void browser_answered(const Checker::BrowserAnswer& answer);
   void playback_asked(const PlaybackStart& start) override;
   void playback_began(PlaybackId playback, Millis took) override;
+  void player_started(PlaybackId playback, Millis took) override;
   void bytes_played(PlaybackId playback, const ItemVersion& version, std::uint64_t offset,
                     BytesView bytes) override;
   void playback_broke(PlaybackId playback, const Error& error) override;

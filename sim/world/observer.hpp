@@ -38,14 +38,17 @@ class Observer {
   virtual void page_shown(const NodeId& client, const NodeId& home,
                           const home::ItemsPage& page) = 0;
   virtual void playback_asked(const PlaybackStart& start) = 0;
+  /// The home has answered.
   virtual void playback_began(PlaybackId playback, Millis took) = 0;
+  /// The player has filled its start buffer, and plays. `took` counts from the request.
+  virtual void player_started(PlaybackId playback, Millis took) = 0;
   /// `version` is what the home said that it sends.
   virtual void bytes_played(PlaybackId playback, const ItemVersion& version, std::uint64_t offset,
                             BytesView bytes) = 0;
   virtual void playback_broke(PlaybackId playback, const Error& error) = 0;
   /// `gap`: without a byte, between the last before and the first after the break.
   virtual void playback_resumed(PlaybackId playback, Millis gap) = 0;
-  /// Of every moment of a player that has begun, all equally long: it had too little to play.
+  /// Of every moment of a player that has started, all equally long: it had too little to play.
   virtual void player_went_on(PlaybackId playback, bool waited) = 0;
   virtual void playback_ended(PlaybackId playback) = 0;
   virtual void playback_failed(PlaybackId playback, const Error& error) = 0;

@@ -1,5 +1,7 @@
 #include "sim/world/player.hpp"
 
+#include "sim/drill/probe_meter.hpp"
+
 #include <algorithm>
 #include <utility>
 
@@ -13,6 +15,17 @@ constexpr Millis play_step{250};
 
 Millis since(Instant begin, Instant now) {
   return std::chrono::duration_cast<Millis>(now - begin);
+}
+
+std::uint64_t bytes_for(Millis time, double rate) {
+  return static_cast<std::uint64_t>(rate * 0.001 * static_cast<double>(time.count()));
+}
+
+/// The start buffer lies within the stream's credit, so it adds nothing to what bridges an outage.
+/// The fetcher brings no more than that credit before the first bytes are taken.
+std::uint64_t start_bytes(double rate) {
+  return std::min(bytes_for(drill::ProbeMeter::start_buffer, rate),
+                  client::ResumePolicy::full_bytes);
 }
 
 }  // namespace
@@ -33,7 +46,6 @@ Player::Player(const std::shared_ptr<client::HomePaths>& paths, Observer& observ
   request.offset = offset_;
   fetcher_ = std::make_shared<client::StreamFetcher>(paths, client::FetchOrder{request}, *this);
   fetcher_->start();
-  play_later();
 }
 
 Player::~Player() {
@@ -54,9 +66,13 @@ void Player::on_media(Bytes bytes) {
   observer_.bytes_played(start_.playback, header_->version, offset_, bytes);
   offset_ += bytes.size();
   untaken_ += bytes.size();
+  if (untaken_ >= start_bytes(rate_)) {
+    start_playing();
+  }
 }
 
 void Player::on_end() {
+  start_playing();  // The item may be shorter than the buffer.
   observer_.playback_ended(start_.playback);
   end();
 }
@@ -80,18 +96,22 @@ void Player::tell_break(const Error& error) {
   observer_.playback_broke(start_.playback, error);
 }
 
+void Player::start_playing() {
+  if (!next_step_) {
+    observer_.player_started(start_.playback, since(asked_at_, port_.now()));
+    play_later();
+  }
+}
+
 void Player::play_later() {
   next_step_ = port_.after(play_step, [this] { play(); });
 }
 
 /// Takes what a film of this bit rate takes.
 void Player::play() {
-  const auto want =
-      static_cast<std::uint64_t>(rate_ * 0.001 * static_cast<double>(play_step.count()));
+  const auto want = bytes_for(play_step, rate_);
   const auto bytes = std::min(want, untaken_);
-  if (header_) {
-    observer_.player_went_on(start_.playback, bytes < want && offset_ < header_->size);
-  }
+  observer_.player_went_on(start_.playback, bytes < want && offset_ < header_->size);
   untaken_ -= bytes;
   const bool was_resting = fetcher_->is_resting();
   fetcher_->taken(bytes);

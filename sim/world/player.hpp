@@ -1,6 +1,6 @@
 #pragma once
-// Somebody who plays one item to its end, at its bit rate: the consumer of the product's
-// `client::StreamFetcher`, which tells the observer what it notices.
+// Somebody who fills a start buffer, and then plays one item to its end, at its bit rate: the
+// consumer of the product's `client::StreamFetcher`, which tells the observer what it notices.
 
 #include "actors/client/stream_fetcher.hpp"
 #include "sim/world/observer.hpp"
@@ -27,6 +27,7 @@ class Player final : public client::StreamConsumer {
   void on_failed(const Error& error) override;
   void on_interrupted(const Error& error) override;
   void tell_break(const Error& error);
+  void start_playing();
   void play_later();
   void play();
   void end();
@@ -37,7 +38,7 @@ class Player final : public client::StreamConsumer {
   double rate_;
   std::function<void()> ended_;
   std::shared_ptr<client::StreamFetcher> fetcher_;
-  client::FetchPort::Handle next_step_;
+  client::FetchPort::Handle next_step_;  ///< Null until it plays.
   std::optional<home::StreamHeader> header_;
   std::uint64_t offset_;  ///< Reached.
   std::uint64_t untaken_ = 0;

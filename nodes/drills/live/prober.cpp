@@ -10,6 +10,7 @@
 #include <chrono>
 #include <cmath>
 #include <fmt/format.h>
+#include <optional>
 #include <poll.h>
 #include <utility>
 
@@ -199,11 +200,11 @@ void Prober::play(std::size_t player, double bytes_per_s) {
 
 /// Plays a title to its end, over as many transfers as it takes.
 bool Prober::play_on(std::size_t player, const Title& title, double bytes_per_s) {
-  auto begin = steady_now();
+  std::optional<Instant> begin;  // When the player started, plus the time of its stalls.
   std::uint64_t offset = 0;
   bool changed = false;
   std::string etag;
-  record_.asked_stream(player, begin);
+  record_.asked_stream(player, steady_now());
   while (offset < title.size && !changed) {
     bool good = false;
     TransferRequest request;
@@ -221,16 +222,19 @@ bool Prober::play_on(std::size_t player, const Title& title, double bytes_per_s)
       return good && !changed;
     };
     request.on_body = [&](BytesView bytes) {
-      record_.got_bytes(player, steady_now(), bytes.size());
       offset += bytes.size();
-      const auto due =
-          begin + std::chrono::duration_cast<Instant::duration>(
-                      std::chrono::duration<double>(static_cast<double>(offset) / bytes_per_s));
-      if (const auto stall = steady_now() - due - ProbeMeter::deadline; stall > 0s) {
-        record_.fell_behind(player, steady_now());
-        begin += stall;  // A player goes on where it stopped, and does not make up the time.
+      const auto lasts = std::chrono::duration_cast<Instant::duration>(
+          std::chrono::duration<double>(static_cast<double>(offset) / bytes_per_s));
+      if (!begin && lasts < ProbeMeter::start_buffer && offset < title.size) {
+        return true;
       }
-      const bool goes_on = wait_until(due);
+      record_.got_bytes(player, steady_now(), begin ? bytes.size() : offset);
+      begin = begin.value_or(steady_now());
+      if (const auto stall = steady_now() - (*begin + lasts); stall > 0s) {
+        record_.fell_behind(player, steady_now());
+        *begin += stall;  // A player goes on where it stopped, and does not make up the time.
+      }
+      const bool goes_on = wait_until(*begin + lasts - ProbeMeter::start_buffer);
       record_.wants_bytes(player, steady_now());
       return goes_on;
     };

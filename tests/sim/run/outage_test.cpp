@@ -150,7 +150,7 @@ TEST(StreamSuccess, FallsWhileStreamsStarve) {
   const auto outcome = run_outage(
       two_streams, "fault = \"link.bandwidth\"\nfrom = \"home\"\nrate_mbit = 1\nfor = \"30s\"",
       "stream.success_ratio");
-  ASSERT_TRUE(outcome.counters.contains("waits"));
+  ASSERT_TRUE(outcome.counters.contains("player runs short"));
   EXPECT_LE(lowest_stream_success(outcome), 0.5);
   EXPECT_GE(rto_s(outcome), 29);
 }
