@@ -67,14 +67,11 @@ std::string users_text(const Users& users) {
                      spoken(users.longest_wait), median, unserved);
 }
 
-std::string longest_text(const LongestWait& longest) {
+std::string awaited_text(const NamedWait& wait) {
   // In the order of `Wait::Kind`.
   constexpr std::array awaited{"a page", "an account command", "a stream to start",
                                "a stream to go on", "an answer through an edge"};
-  return fmt::format("The longest wait began at {}, when {} waited for {}{}.",
-                     spoken(longest.since), longest.user,
-                     awaited.at(static_cast<std::size_t>(longest.kind)),
-                     longest.home ? " from " + *longest.home : "");
+  return awaited.at(static_cast<std::size_t>(wait.kind)) + (wait.home ? " from " + *wait.home : "");
 }
 
 std::string run_name(const RunOutcome& run, const std::vector<RunOutcome>& runs, bool is_live) {
@@ -86,7 +83,9 @@ std::vector<std::string> users_details(const Users& users, const std::vector<Run
                                        bool is_live) {
   std::vector<std::string> details;
   if (users.longest) {
-    details.push_back(longest_text(*users.longest));
+    details.push_back(fmt::format("The longest wait began at {}, when {} waited for {}.",
+                                  spoken(users.longest->since), users.longest->user,
+                                  awaited_text(*users.longest)));
   }
   std::vector<std::string> most;
   for (const auto& [kind, count, run] : most_affected(runs)) {
@@ -228,6 +227,16 @@ std::string runbook_link(std::string_view alert) {
   std::ranges::transform(anchor, anchor.begin(),
                          [](unsigned char each) { return static_cast<char>(std::tolower(each)); });
   return fmt::format("{} (docs/operating/alerts.md#{})", alert, anchor);
+}
+
+std::vector<TimelineEvent> bad_moment_events(const RunOutcome& run) {
+  std::vector<TimelineEvent> events;
+  for (const auto& [period, last] : run.users.value_or(Users{}).bad_moments) {
+    events.push_back(
+        {period.begin, fmt::format("bad until {}; the last to wait was {}, for {}",
+                                   spoken(period.end), last.user, awaited_text(last))});
+  }
+  return events;
 }
 
 std::vector<TimelineEvent> timeline_events(const RunOutcome& run) {

@@ -71,6 +71,9 @@ struct TimelineEvent {
 /// The alert's name, and where the manual has its runbook.
 [[nodiscard]] std::string runbook_link(std::string_view alert);
 
+/// One for each of the run's bad moments, with the user behind it.
+[[nodiscard]] std::vector<TimelineEvent> bad_moment_events(const RunOutcome& run);
+
 /// Faults, outages, findings, alerts, the first broken promise and the recovery, in order of time.
 [[nodiscard]] std::vector<TimelineEvent> timeline_events(const RunOutcome& run);
 

@@ -14,17 +14,17 @@ std::size_t kind_of_user(std::uint64_t user) {
   return std::min(user, UserWaits::first_phone) / UserWaits::first_screen;
 }
 
-LongestWait longest_wait_of(const Wait& wait, Millis since, const UserWaits::NodeNames& names) {
+NamedWait named_wait(const Wait& wait, Millis since, const UserWaits::NodeNames& names) {
   const auto kind = kind_of_user(wait.client);
   const auto number = wait.client % UserWaits::first_screen;
-  LongestWait longest{fmt::format("{} {}", user_kinds.at(kind), number + 1), wait.kind, {}, since};
+  NamedWait named{fmt::format("{} {}", user_kinds.at(kind), number + 1), wait.kind, {}, since};
   if (names && kind == 0) {
-    longest.user = names(wait.client);
+    named.user = names(wait.client);
   }
   if (names && (wait.kind == Wait::Kind::page || wait.kind == Wait::Kind::edge)) {
-    longest.home = names(wait.subject);
+    named.home = names(wait.subject);
   }
-  return longest;
+  return named;
 }
 
 }  // namespace
@@ -48,19 +48,21 @@ void UserWaits::restart(Instant now) {
 
 void UserWaits::leapt(Millis by) {
   longest_.since += by;
-  for (const auto& [since, until] : std::exchange(bad_times_, {})) {
-    bad_times_.emplace(since + by, until + by);
+  for (const auto& [since, time] : std::exchange(bad_times_, {})) {
+    bad_times_.emplace(since + by,
+                       BadTime{time.until + by, {time.last.wait, time.last.since + by}});
   }
 }
 
-void UserWaits::add_bad_time(Span span) {
-  auto next = bad_times_.upper_bound(span.until);
-  while (next != bad_times_.begin() && std::prev(next)->second >= span.since) {
+void UserWaits::add_bad_time(Instant since, BadTime time) {
+  auto next = bad_times_.upper_bound(time.until);
+  while (next != bad_times_.begin() && std::prev(next)->second.until >= since) {
     --next;
-    span = {std::min(span.since, next->first), std::max(span.until, next->second)};
+    since = std::min(since, next->first);
+    time = next->second.until > time.until ? next->second : time;
     next = bad_times_.erase(next);
   }
-  bad_times_.emplace(span.since, span.until);
+  bad_times_.emplace(since, time);
 }
 
 void UserWaits::waited(const Wait& wait, Span span, Millis deadline) {
@@ -73,7 +75,7 @@ void UserWaits::waited(const Wait& wait, Span span, Millis deadline) {
   one.longest_wait = std::max(one.longest_wait, took);
   one.is_affected = one.is_affected || took > deadline;
   if (took > deadline) {
-    add_bad_time({since + std::max(deadline, Millis{0}), span.until});
+    add_bad_time(since + std::max(deadline, Millis{0}), {span.until, {wait, since}});
   }
   if (took > longest_wait_) {
     longest_wait_ = took;
@@ -122,8 +124,8 @@ void UserWaits::merge(const UserWaits& other) {
             ours.is_affected || theirs.is_affected, ours.is_unserved || theirs.is_unserved};
   }
   failed_.insert(other.failed_.begin(), other.failed_.end());
-  for (const auto& [since, until] : other.bad_times_) {
-    add_bad_time({since, until});
+  for (const auto& [since, time] : other.bad_times_) {
+    add_bad_time(since, time);
   }
   if (other.longest_wait_ > longest_wait_) {
     longest_wait_ = other.longest_wait_;
@@ -149,16 +151,17 @@ Users UserWaits::sum(Instant now, Instant zero, const NodeNames& names) const {
       waits.push_back(user.longest_wait);
     }
   }
+  const auto dated = [zero](Instant at) { return std::chrono::duration_cast<Millis>(at - zero); };
   all.longest_wait = settled.longest_wait_;
   if (all.longest_wait > Millis{0}) {
-    const auto& [wait, since] = settled.longest_;
-    all.longest = longest_wait_of(wait, std::chrono::duration_cast<Millis>(since - zero), names);
+    all.longest = named_wait(settled.longest_.wait, dated(settled.longest_.since), names);
   }
   auto& badly = all.served_badly.emplace();
-  for (const auto& [since, until] : settled.bad_times_) {
-    all.bad_times.push_back({std::chrono::duration_cast<Millis>(since - zero),
-                             std::chrono::duration_cast<Millis>(until - zero)});
-    badly += all.bad_times.back().length();
+  for (const auto& [since, time] : settled.bad_times_) {
+    const Period period{dated(since), dated(time.until)};
+    all.bad_times.push_back(period);
+    all.bad_moments.push_back({period, named_wait(time.last.wait, dated(time.last.since), names)});
+    badly += period.length();
   }
   all.total = settled.users_.size();
   all.affected = waits.size();

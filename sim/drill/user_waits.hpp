@@ -38,14 +38,14 @@ struct UserCount {
   friend bool operator==(const UserCount&, const UserCount&) = default;
 };
 
-/// LongestWait says who waited longest, for what, and from when.
-struct LongestWait {
+/// NamedWait says who waited, for what, and from when.
+struct NamedWait {
   std::string user;
   Wait::Kind kind = Wait::Kind::page;
   std::optional<std::string> home;  ///< Known for pages and edges, in simulated runs.
   Millis since{0};                  ///< In the drill's time.
 
-  friend bool operator==(const LongestWait&, const LongestWait&) = default;
+  friend bool operator==(const NamedWait&, const NamedWait&) = default;
 };
 
 /// Period is a stretch of the drill's time.
@@ -57,6 +57,14 @@ struct Period {
   friend bool operator==(const Period&, const Period&) = default;
 };
 
+/// BadMoment is an unbroken time in which somebody was served badly.
+struct BadMoment {
+  Period period;
+  NamedWait last;  ///< Of the waits that overlap in it, the one that ended last.
+
+  friend bool operator==(const BadMoment&, const BadMoment&) = default;
+};
+
 /// Users sums up what a run did to its clients, phones and screens, from the first fault on.
 struct Users {
   std::uint64_t affected = 0;  ///< A request failed or passed its deadline, or a player ran short.
@@ -66,11 +74,12 @@ struct Users {
   std::optional<Millis> median_wait = {};  ///< Of the affected users' longest waits.
   /// In the order of `user_kinds`. All are 0 in the reports of earlier releases.
   std::array<UserCount, user_kinds.size()> by_kind = {};
-  std::optional<LongestWait> longest = {};
+  std::optional<NamedWait> longest = {};
   /// The total time in which anybody waited past a deadline or after a failure, or ran short.
   /// Nothing in the reports of earlier releases.
   std::optional<Millis> served_badly = {};
   std::vector<Period> bad_times = {};  ///< In order. A run's outcome joins those that lie close.
+  std::vector<BadMoment> bad_moments = {};  ///< The same times, which stay apart.
 
   friend bool operator==(const Users&, const Users&) = default;
 };
@@ -136,16 +145,20 @@ class UserWaits final {
     Wait wait;
     Instant since;
   };
+  struct BadTime {
+    Instant until;
+    Begun last;
+  };
   using Request = std::pair<std::uint64_t, std::uint64_t>;  ///< A user, or all phones, and a home.
 
   [[nodiscard]] static Request request_of(std::uint64_t user, std::uint64_t home);
 
-  void add_bad_time(Span span);
+  void add_bad_time(Instant since, BadTime time);
 
   Instant from_ = Instant::max();
   std::map<std::uint64_t, User> users_;
   std::map<Request, std::map<std::uint64_t, Begun>> failed_;  ///< The waits, by their users.
-  std::map<Instant, Instant> bad_times_;  ///< Their ends by their beginnings. None overlap.
+  std::map<Instant, BadTime> bad_times_;  ///< By their beginnings. None overlap.
   Begun longest_;
   Millis longest_wait_{0};
 };

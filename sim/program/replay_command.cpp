@@ -15,6 +15,7 @@
 #include <cstdio>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
+#include <iterator>
 #include <optional>
 #include <set>
 #include <string>
@@ -49,6 +50,7 @@ DrillExit replay_in_short(const drill::Drill& drill, const drill::RunOutcome& ru
                                       ? "users still wait at the end of the run"
                                       : "all users are served in time again"});
   }
+  std::ranges::move(drill::bad_moment_events(run), std::back_inserter(events));
   if (users.longest && users.affected > 0) {
     events.push_back(
         {users.longest->since, fmt::format("{} begins the longest wait, of {}", users.longest->user,

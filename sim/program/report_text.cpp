@@ -77,15 +77,12 @@ void tell_live(const drill::Report& report) {
   }
 }
 
-/// Of a long timeline it prints the beginning and the end.
-void tell_timeline(const drill::Report& report) {
-  const auto featured = drill::featured_run(report);
-  const auto events = drill::timeline_events(*featured.run);
+/// Of many events it prints the first and the last ones.
+void tell_events(const std::string& title, const std::vector<drill::TimelineEvent>& events) {
   if (events.empty()) {
     return;
   }
-  fmt::print("  timeline of {}{}:\n", featured.name,
-             featured.run->outages.empty() ? " (no probe left its bound)" : "");
+  fmt::print("  {}:\n", title);
   constexpr auto half = events_told_max / 2;
   for (std::size_t i = 0; i < events.size(); ++i) {
     if (i < half || i + half >= events.size()) {
@@ -169,7 +166,10 @@ void tell(const drill::Report& report) {
   if (probes.empty() && !report.failures.empty()) {
     fmt::print("  {}\n", report.failures.front().failure);
   }
-  tell_timeline(report);
+  tell_events(fmt::format("timeline of {}{}", featured.name,
+                          featured.run->outages.empty() ? " (no probe left its bound)" : ""),
+              drill::timeline_events(*featured.run));
+  tell_events("bad moments of " + featured.name, drill::bad_moment_events(*featured.run));
   fmt::print("  objectives over {}:\n", drill::seeds_text(report));
   tell_objectives(report);
   if (const auto load = drill::server_load_text(runs); !load.empty()) {

@@ -1,5 +1,6 @@
 #include "sim/drill/html/html_charts.hpp"
 #include "sim/drill/html/html_text.hpp"
+#include "sim/drill/summary.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -101,6 +102,16 @@ std::string users_lane(const RunOutcome& run, const Track& track) {
   return bars.empty() ? bars : lane("<b>users are served badly</b>", bars);
 }
 
+std::string bad_moments_list(const RunOutcome& run) {
+  std::vector<std::string> texts;
+  for (const auto& [at, text] : bad_moment_events(run)) {
+    texts.push_back(fmt::format("From {}, {}.", spoken(at), text));
+  }
+  return texts.empty() ? std::string{}
+                       : "<details><summary>Who was served badly, and when</summary>" +
+                             list_of(texts, "plain") + "</details>";
+}
+
 /// A lane for each check that failed, and one with a dark mark for each critical alert.
 std::string finding_lanes(const RunOutcome& run, const Track& track) {
   std::map<health::Check, std::string> bars_by_check;
@@ -139,11 +150,12 @@ std::string recovery_lane(const RunOutcome& run, const Track& track) {
 
 std::string timeline(const RunOutcome& run) {
   const Track track{run.simulated};
-  return fmt::format(R"(<section class="card">{}{}{}<div class="lane"><div></div>{}</div></section>
+  return fmt::format(
+      R"(<section class="card">{}{}{}<div class="lane"><div></div>{}</div>{}</section>
 )",
-                     fault_lanes(run, track) + users_lane(run, track) + outage_lanes(run, track),
-                     finding_lanes(run, track) + phase_lane(run, track), recovery_lane(run, track),
-                     time_axis(run.simulated));
+      fault_lanes(run, track) + users_lane(run, track) + outage_lanes(run, track),
+      finding_lanes(run, track) + phase_lane(run, track), recovery_lane(run, track),
+      time_axis(run.simulated), bad_moments_list(run));
 }
 
 }  // namespace hearth::drill

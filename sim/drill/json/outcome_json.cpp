@@ -18,11 +18,17 @@ constexpr Phase phases[] = {Phase::inject, Phase::detect, Phase::reroute, Phase:
 constexpr std::array<std::string_view, 5> wait_kind_names{"page", "command", "opening", "gap",
                                                           "edge"};
 
-Json json_of(const LongestWait& longest) {
-  return {{"user", longest.user},
-          {"for", wait_kind_names.at(static_cast<std::size_t>(longest.kind))},
-          {"home", longest.home ? Json(*longest.home) : Json(nullptr)},
-          {"fromMs", longest.since.count()}};
+Json json_of(const NamedWait& wait) {
+  return {{"user", wait.user},
+          {"for", wait_kind_names.at(static_cast<std::size_t>(wait.kind))},
+          {"home", wait.home ? Json(*wait.home) : Json(nullptr)},
+          {"fromMs", wait.since.count()}};
+}
+
+Json json_of(const BadMoment& moment) {
+  return {{"fromMs", moment.period.begin.count()},
+          {"toMs", moment.period.end.count()},
+          {"last", json_of(moment.last)}};
 }
 
 Json json_of(const LostEvent& event) {
@@ -154,20 +160,20 @@ void read_outages(JsonReader& reader, RunOutcome& run) {
   reader.read("idleWorkload", run.idle_workload);
 }
 
-LongestWait read_longest_wait(JsonReader entry) {
-  LongestWait longest;
+NamedWait read_wait(JsonReader entry) {
+  NamedWait wait;
   std::string kind;
-  entry.read("user", longest.user);
+  entry.read("user", wait.user);
   entry.read("for", kind);
-  entry.read("home", longest.home);
-  entry.read("fromMs", longest.since);
+  entry.read("home", wait.home);
+  entry.read("fromMs", wait.since);
   if (const auto* found = std::ranges::find(wait_kind_names, kind);
       found != wait_kind_names.end()) {
-    longest.kind = static_cast<Wait::Kind>(found - wait_kind_names.begin());
+    wait.kind = static_cast<Wait::Kind>(found - wait_kind_names.begin());
   } else {
     entry.wrong("for", "page, command, opening, gap or edge");
   }
-  return longest;
+  return wait;
 }
 
 /// Older reports lack the member, or some of its own.
@@ -188,13 +194,21 @@ void read_users(JsonReader& reader, RunOutcome& run) {
     count.read("total", users.by_kind.at(i).total);
   }
   if (const auto* longest = entry.find("longest"); longest != nullptr && !longest->is_null()) {
-    users.longest = read_longest_wait(entry.object("longest"));
+    users.longest = read_wait(entry.object("longest"));
   }
   if (entry.find("servedBadlyMs") != nullptr) {
     entry.read("servedBadlyMs", users.served_badly);
     entry.objects("badTimes", [&users](JsonReader period) {
       period.read("fromMs", users.bad_times.emplace_back().begin);
       period.read("toMs", users.bad_times.back().end);
+    });
+  }
+  if (entry.find("badMoments") != nullptr) {
+    entry.objects("badMoments", [&users](JsonReader each) {
+      auto& moment = users.bad_moments.emplace_back();
+      each.read("fromMs", moment.period.begin);
+      each.read("toMs", moment.period.end);
+      moment.last = read_wait(each.object("last"));
     });
   }
 }
@@ -273,7 +287,8 @@ Json json_of(const std::optional<Users>& users) {
           {"byKind", by_kind},
           {"longest", users->longest ? json_of(*users->longest) : Json(nullptr)},
           {"servedBadlyMs", json_of(users->served_badly)},
-          {"badTimes", json_list_of(users->bad_times)}};
+          {"badTimes", json_list_of(users->bad_times)},
+          {"badMoments", json_list_of(users->bad_moments)}};
 }
 
 Json json_of(const std::vector<WorkSeries>& work) {

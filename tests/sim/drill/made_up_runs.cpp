@@ -81,7 +81,10 @@ RunOutcome made_up_run(const Drill& drill, std::uint64_t seed, MadeUp how, Draw&
                drill.objectives.longest_wait.value_or(seconds(rto_s)),
                seconds(1.2),
                {{{2, 24}, {}, {1, 6}}},
-               LongestWait{"client/7", Wait::Kind::page, "home/4", seconds(fault_s)}};
+               NamedWait{"client/7", Wait::Kind::page, "home/4", seconds(fault_s)}};
+  run.users->served_badly = seconds(rto_s);
+  run.users->bad_times = {{seconds(fault_s), seconds(fault_s + rto_s)}};
+  run.users->bad_moments = {{run.users->bad_times.front(), *run.users->longest}};
   run.work = {{Role::super_peer, {{seconds(1), 148, 30}, {seconds(2), 90, 12}}}};
   run.staleness = seconds(5 + 8 * draw());
   run.sessions_resumed_ratio = 1 - 0.0008 * tail;

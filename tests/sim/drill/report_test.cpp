@@ -151,10 +151,16 @@ TEST(ReportJson, OfAnEarlierReleaseLacksTheKindsOfUsersAndTheWork) {
   for (auto& run : document["runs"]) {
     run["users"].erase("byKind");
     run["users"].erase("longest");
+    run["users"].erase("badMoments");
   }
   EXPECT_THAT(schema_errors(document, schema()), IsEmpty());
   EXPECT_THAT(to_html(report_from_json(document.dump()).value()),
               testing::AllOf(HasSubstr("3 of 30 users were"), Not(HasSubstr("useful"))));
+}
+
+TEST(ReportPage, NamesTheUserBehindEachBadMoment) {
+  EXPECT_THAT(to_html(report_of(MadeUp::all_held)),
+              HasSubstr("the last to wait was client/7, for a page from home/4."));
 }
 
 TEST(ReportPage, DrawsOfferedAndUsefulWork) {
@@ -189,7 +195,8 @@ TEST(ReportPage, EscapesEveryTextThatItShows) {
   run.violations = {{"P5", 1s, evil, evil}};
   run.waiting_for = run.covered = {evil};
   run.counters = {{evil, 1}};
-  run.users = {1, 1, 0, 1h, 1h, {}, LongestWait{evil, Wait::Kind::page, evil, 1s}};
+  run.users = {1, 1, 0, 1h, 1h, {}, NamedWait{evil, Wait::Kind::page, evil, 1s}};
+  run.users->bad_moments = {{{1s, 2s}, *run.users->longest}};
   run.faults = {{evil, 1s, std::nullopt}};
   input.drill.steady_state[0].probe = evil;
   run.probes[0].probe = evil;

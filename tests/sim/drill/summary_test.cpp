@@ -120,7 +120,7 @@ TEST(Summary, SaysWhoWaitedLongestAndWhichSeedsAffectedMost) {
                          4s,
                          2s,
                          {{{2, 15}, {0, 3}, {6, 400}}},
-                         LongestWait{"client/7", Wait::Kind::page, "home/2", 31s}};
+                         NamedWait{"client/7", Wait::Kind::page, "home/2", 31s}};
   input.runs[2].users.reset();
   const auto line = users_lines(report_from_json(to_json(make_report(input))).value()).at(0);
   EXPECT_EQ(line.text,

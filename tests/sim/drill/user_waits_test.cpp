@@ -7,6 +7,7 @@
 #include <array>
 #include <cstdint>
 #include <optional>
+#include <vector>
 
 namespace hearth::drill {
 namespace {
@@ -67,14 +68,14 @@ TEST_F(CountedUsers, NamesTheFailedRequestThatBeganTheLongestWait) {
   serve(page(1), 10s, 13s);
   fail({Wait::Kind::opening, 4, 9}, 20s, 21s);
   serve(page(4), 24s, 25s);
-  EXPECT_EQ(in_detail().longest, (LongestWait{"client 5", Wait::Kind::opening, {}, 20s}));
+  EXPECT_EQ(in_detail().longest, (NamedWait{"client 5", Wait::Kind::opening, {}, 20s}));
 }
 
 TEST_F(CountedUsers, DatesTheLongestWaitByTheDrillsTimeAfterALeap) {
   serve(phone(0), 12s, 15s);
   meter.users().leapt(30s);
   zero += 30s;
-  EXPECT_EQ(in_detail().longest, (LongestWait{"phone 1", Wait::Kind::edge, {}, 12s}));
+  EXPECT_EQ(in_detail().longest, (NamedWait{"phone 1", Wait::Kind::edge, {}, 12s}));
 }
 
 TEST_F(CountedUsers, TakesTheLongestWaitOfAMergedMeter) {
@@ -84,7 +85,25 @@ TEST_F(CountedUsers, TakesTheLongestWaitOfAMergedMeter) {
   pages.waited(page(0), {at(10s), at(12s)}, 1s);
   pages.merge(meter.users());
   EXPECT_EQ(pages.sum(at(60s), zero).longest,
-            (LongestWait{"client 1", Wait::Kind::command, {}, 30s}));
+            (NamedWait{"client 1", Wait::Kind::command, {}, 30s}));
+}
+
+TEST_F(CountedUsers, NamesTheLastToWaitInEachBadMoment) {
+  serve(page(1), 10s, 14s);
+  serve(page(2), 11s, 13s);
+  serve({Wait::Kind::opening, 6, 9}, 15s, 17s);
+  meter.users().leapt(30s);
+  zero += 30s;
+  const std::vector<BadMoment> expected{
+      {{11s, 14s}, {"client 2", Wait::Kind::page, {}, 10s}},
+      {{16'500ms, 17s}, {"client 7", Wait::Kind::opening, {}, 15s}}};
+  EXPECT_EQ(in_detail().bad_moments, expected);
+}
+
+TEST_F(CountedUsers, CountsAPlayerThatRunsShortRightAfterItsStart) {
+  serve({Wait::Kind::opening, 1, 9}, 10s, 10s);
+  meter.stream_starved(9, at(10'250ms));
+  EXPECT_EQ(users().affected, 1U);
 }
 
 TEST_F(CountedUsers, IgnoresTheTimeBeforeTheFirstFault) {

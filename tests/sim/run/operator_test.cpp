@@ -138,7 +138,7 @@ TEST(Backbone, WhenCutStopsCommandsButNotPages) {
                          "browse_per_s = 4\ncommands_per_s = 2");
   EXPECT_THAT(cut.lines_of("quorum"), testing::Not(IsEmpty()));
   EXPECT_THAT(cut.lines_of("up"), IsEmpty());
-  EXPECT_EQ(cut.run.users.value_or(drill::Users{}).longest.value_or(drill::LongestWait{}).kind,
+  EXPECT_EQ(cut.run.users.value_or(drill::Users{}).longest.value_or(drill::NamedWait{}).kind,
             drill::Wait::Kind::command);
 }
 

@@ -60,6 +60,34 @@ TEST(SimulatedUsers, WaitUntilGeographicDnsDropsTheRegion) {
   EXPECT_GT(users_in(drill_of_users(phones_lose_a_region)).longest_wait, 5s);
 }
 
+/// The only player needs 2 Mbit/s, and so has a start buffer of 250 kB.
+drill::Users users_on_a_line_of(const std::string& rate_mbit) {
+  return users_in(drill_of_users(R"(clients = 1
+[workload]
+streams = { count = 1, rate_mbit = 2 }
+[[method]]
+at = "0s"
+fault = "link.bandwidth"
+from = "home"
+for = "10s"
+rate_mbit = )" + rate_mbit));
+}
+
+TEST(SimulatedUsers, WaitForTheStartBufferToFill) {
+  const auto users = users_on_a_line_of("2.5");
+  EXPECT_EQ(users.longest.value_or(drill::NamedWait{}).kind, drill::Wait::Kind::opening);
+  EXPECT_GT(users.longest_wait, 800ms);
+  EXPECT_EQ(users.affected, 0U);
+}
+
+TEST(SimulatedUsers, AreNamedWhenTheyStartLateAndThenRunShort) {
+  const auto moments = users_on_a_line_of("1").bad_moments;
+  ASSERT_GE(moments.size(), 2U);
+  EXPECT_EQ(moments[0].last.kind, drill::Wait::Kind::opening);
+  EXPECT_EQ(moments[1].last.kind, drill::Wait::Kind::gap);
+  EXPECT_EQ(moments[1].last.user, "client/1");
+}
+
 TEST(SimulatedUsers, AreNoUsefulWorkForAnEdgeWhileTheirHomesAreDown) {
   const auto drill = drill_of_users(R"([workload]
 browsers_per_s = 12
@@ -110,7 +138,7 @@ for = "20s"
   EXPECT_EQ(users.unserved, 0U);
   EXPECT_GT(users.longest_wait, 10s);
   EXPECT_LT(users.longest_wait, 26s);
-  const auto longest = users.longest.value_or(drill::LongestWait{});
+  const auto longest = users.longest.value_or(drill::NamedWait{});
   EXPECT_THAT(longest.user, testing::StartsWith("client/"));
   EXPECT_EQ(longest.home, "home/1");
   EXPECT_THAT(longest.since, testing::AllOf(testing::Ge(5s), testing::Lt(25s)));
