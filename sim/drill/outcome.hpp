@@ -66,6 +66,8 @@ struct FaultBand {
   Millis begin{0};
   std::optional<Millis> end;              ///< Nothing: to the end of the run.
   std::vector<std::string> victims = {};  ///< Those that a simulated run has drawn.
+  /// Only the drill's file has this step: a live run was observed, or was aborted before it.
+  bool is_planned = false;
 };
 
 /// Outage spans all violations of one bound of the steady state after the first fault.
@@ -89,6 +91,8 @@ struct RunOutcome {
   std::optional<std::string> aborted;
   /// Of a live run: objectives and probes that cannot be seen from outside, by their names.
   std::vector<std::string> not_measured;
+  /// The operator caused the faults. They are planned from the first outage on, if one was seen.
+  bool is_observed = false;
 
   /// Nothing: nobody asked for anything, or the run is from before users were counted.
   std::optional<Users> users;

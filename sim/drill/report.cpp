@@ -316,6 +316,10 @@ std::size_t Report::failed_runs() const {
   return static_cast<std::size_t>(std::count(verdicts.begin(), verdicts.end(), Verdict::failed));
 }
 
+bool Report::is_observed() const {
+  return std::ranges::any_of(input.live, &RunOutcome::is_observed);
+}
+
 Millis Report::length() const {
   Millis length{1};
   for (const auto& run : input.runs) {
@@ -345,7 +349,9 @@ Report make_report(ReportInput input) {
   report.promises = promises_of(report.input);
   report.failures = failures_of(report.input);
   report.worst = worst_of(report.input);
-  report.simulated_only = simulated_only(report.input.drill.method);
+  if (!report.is_observed()) {
+    report.simulated_only = simulated_only(report.input.drill.method);
+  }
   add_coverage(report);
   return report;
 }

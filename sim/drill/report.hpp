@@ -94,6 +94,8 @@ struct Report {
 
   [[nodiscard]] const RunOutcome& worst_run() const { return input.runs[worst]; }
   [[nodiscard]] std::size_t failed_runs() const;
+  /// Whether the operator caused the faults of the live run, so that none had to be left out.
+  [[nodiscard]] bool is_observed() const;
   /// Of the longest run.
   [[nodiscard]] Millis length() const;
 };

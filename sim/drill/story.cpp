@@ -104,10 +104,12 @@ std::string what_struck(const Drill& drill, const RunOutcome& run) {
   std::set<std::string> labels{std::string(HealAll::name)};
   std::size_t told = 0;
   for (const auto& band : run.faults) {
-    if (!labels.insert(band.label).second || ++told > faults_told_max) {
+    if (band.is_planned || !labels.insert(band.label).second || ++told > faults_told_max) {
       continue;
     }
-    const auto times = std::ranges::count(run.faults, band.label, &FaultBand::label);
+    const auto times = std::ranges::count_if(run.faults, [&band](const FaultBand& each) {
+      return each.label == band.label && !each.is_planned;
+    });
     const auto end = end_of(drill, band);
     text += fmt::format("{}At {}, {}{}{}.", text.empty() ? "" : " ",
                         band.begin == Millis{0} ? "the start" : spoken(band.begin),
@@ -119,6 +121,24 @@ std::string what_struck(const Drill& drill, const RunOutcome& run) {
     text += fmt::format(" The timeline has {} more.", told - faults_told_max);
   }
   return text.empty() ? "No fault struck." : text;
+}
+
+/// An observed run sees outages, but not what the operator does.
+std::string what_was_observed(const RunOutcome& run) {
+  return run.outages.empty() || run.faults.empty()
+             ? "The run only observed, and saw no outage: the fault was masked, or not caused."
+             : fmt::format("The run only observed, and saw an outage from about {}.",
+                           spoken(run.faults.front().begin));
+}
+
+std::string what_was_planned(const RunOutcome& run) {
+  std::vector<std::string> steps;
+  for (const auto& band : run.faults) {
+    if (band.is_planned) {
+      steps.push_back(fmt::format("{} at {}", fault_of(band), spoken(band.begin)));
+    }
+  }
+  return steps.empty() ? "" : fmt::format(" Planned, but not seen: {}.", some_of(steps));
 }
 
 std::string who_suffered(const RunOutcome& run) {
@@ -274,7 +294,7 @@ std::string remedy_of(const Drill& drill, const RunOutcome& run, Period outage) 
   std::string remedy;
   for (const auto& band : run.faults) {
     const auto end = end_of(drill, band);
-    if (end <= latest || end > outage.end) {
+    if (band.is_planned || end <= latest || end > outage.end) {
       continue;
     }
     if (end == band.begin && is_operators_step(band)) {
@@ -377,7 +397,8 @@ std::vector<std::string> story_of(const Drill& drill, const RunOutcome& run) {
   if (run.users && !run.users->bad_times.empty()) {
     outage = std::ranges::max(run.users->bad_times, {}, &Period::length);
   }
-  std::vector story{verdict_words(drill, run), what_struck(drill, run),
+  const auto cause = run.is_observed ? what_was_observed(run) : what_struck(drill, run);
+  std::vector story{verdict_words(drill, run), cause + what_was_planned(run),
                     who_suffered(run) + what_broke(run)};
   std::ranges::move(what_was_seen(drill, run, outage), std::back_inserter(story));
   if (outage) {

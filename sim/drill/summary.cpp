@@ -242,7 +242,7 @@ std::vector<TimelineEvent> bad_moment_events(const RunOutcome& run) {
 std::vector<TimelineEvent> timeline_events(const RunOutcome& run) {
   std::vector<TimelineEvent> events;
   for (const auto& band : run.faults) {
-    events.push_back({band.begin, "fault: " + band.label});
+    events.push_back({band.begin, (band.is_planned ? "planned: " : "fault: ") + band.label});
     if (band.end && *band.end > band.begin) {
       events.push_back({*band.end, "fault ends: " + band.label});
     }

@@ -65,6 +65,7 @@ class LiveRun final {
     }
     outcome_.seed = setting.seed;
     outcome_.not_measured = setting.plan.not_measured;
+    outcome_.is_observed = is_observed();
   }
 
   RunOutcome play() {
@@ -256,6 +257,7 @@ class LiveRun final {
       setting_.tell(at, fmt::format("{}{}", one_line(fault.action), moment.begins ? "" : " ends"));
       if (moment.begins) {
         give_up_on(driver_.begin(fault, moment));
+        struck_ += outcome_.aborted ? 0 : 1;
       } else {
         driver_.end(fault, moment);
       }
@@ -340,9 +342,13 @@ class LiveRun final {
       setting_.tell(sampled_.end, "no probe left its bound: the fault was masked, or not caused");
     }
     judge_recovery(drill_, std::move(sampled_), outcome_);
-    if (is_observed()) {
-      for (auto& band : outcome_.faults) {
-        band.end = band.begin;  // Nobody tells when the operator undoes the fault.
+    for (std::size_t i = 0; i < outcome_.faults.size(); ++i) {
+      auto& band = outcome_.faults[i];
+      band.is_planned = i >= struck_;
+      if (band.is_planned) {
+        band.end = band.begin;
+      } else if (outcome_.aborted) {  // An abort ends all faults.
+        band.end = std::min(band.end.value_or(Millis::max()), outcome_.simulated);
       }
     }
   }
@@ -393,6 +399,7 @@ class LiveRun final {
   std::unique_ptr<AccountWatch> watch_;  ///< Null: the drill has no commands.
   std::vector<Moment> moments_;
   std::size_t next_moment_ = 0;
+  std::size_t struck_ = 0;  ///< The faults that this run has begun.
   Instant zero_;
   Millis next_sample_{0};
   Instant next_renewal_;

@@ -53,9 +53,12 @@ std::string live_part(const Report& report) {
   const auto intro = report.input.live.empty()
                          ? "This drill was not run live yet: all numbers are predictions."
                          : "Measured beside predicted, in the table of objectives.";
+  const auto* const complete = report.is_observed()
+                                   ? "The run injected nothing, and saw only what users saw."
+                                   : "Every fault of this drill has a live form.";
   const auto faults =
       report.simulated_only.empty()
-          ? std::string("<p style=\"margin:0\">Every fault of this drill has a live form.</p>")
+          ? fmt::format(R"(<p style="margin:0">{}</p>)", complete)
           : "<p>These faults exist in the simulator only; a live run leaves them out:</p>" +
                 list_of(report.simulated_only, "chips");
   std::string runs;

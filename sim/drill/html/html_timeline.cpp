@@ -34,10 +34,11 @@ std::string lane(std::string_view name, const std::string& bars) {
 std::string fault_lanes(const RunOutcome& run, const Track& track) {
   std::vector<std::pair<std::string, std::string>> lanes;
   for (const auto& band : run.faults) {
+    const auto label = band.is_planned ? "planned: " + band.label : band.label;
     auto found = std::find_if(lanes.begin(), lanes.end(),
-                              [&band](const auto& one) { return one.first == band.label; });
+                              [&label](const auto& one) { return one.first == label; });
     if (found == lanes.end()) {
-      found = lanes.insert(lanes.end(), {band.label, {}});
+      found = lanes.insert(lanes.end(), {label, {}});
     }
     const auto end = band.end.value_or(track.length);
     found->second += track.bar(band.begin, end, "fault",

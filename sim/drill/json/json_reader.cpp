@@ -118,6 +118,14 @@ void JsonReader::read(std::string_view key, std::vector<std::string>& target) {
   }
 }
 
+bool JsonReader::is_true(std::string_view key) {
+  const auto* found = find(key);
+  if (found != nullptr && !found->is_boolean()) {
+    wrong(key, "true or false");
+  }
+  return found != nullptr && *found == true;
+}
+
 JsonReader JsonReader::object(std::string_view key) {
   const auto* found = find(key);
   return {found == nullptr ? nothing : *found, path_of(key), problem_};

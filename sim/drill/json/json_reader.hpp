@@ -31,6 +31,9 @@ class JsonReader final {
   void read(std::string_view key, std::optional<std::string>& target);
   void read(std::string_view key, std::vector<std::string>& target);
 
+  /// A member that is missing is false.
+  [[nodiscard]] bool is_true(std::string_view key);
+
   /// Calls `each` with a reader of every object in the list.
   template <class Each>
   void objects(std::string_view key, const Each& each) {

@@ -50,7 +50,8 @@ Json json_of(const FaultBand& band) {
   return {{"label", band.label},
           {"fromMs", band.begin.count()},
           {"toMs", drill::json_of(band.end)},
-          {"victims", band.victims}};
+          {"victims", band.victims},
+          {"planned", band.is_planned}};
 }
 
 Json json_of(const Period& period) {
@@ -105,6 +106,7 @@ void read_timeline(JsonReader timeline, RunOutcome& run) {
     if (entry.find("victims") != nullptr) {
       entry.read("victims", band.victims);
     }
+    band.is_planned = entry.is_true("planned");
     run.faults.push_back(std::move(band));
   });
   timeline.objects("phases", [&run](JsonReader entry) {
@@ -340,6 +342,7 @@ Json json_of(const RunOutcome& run, Samples samples) {
   json["diverged"] = run.diverged ? Json(*run.diverged) : Json(nullptr);
   json["aborted"] = run.aborted ? Json(*run.aborted) : Json(nullptr);
   json["notMeasured"] = run.not_measured;
+  json["observed"] = run.is_observed;
   json["outages"] = json_list_of(run.outages);
   json["idleWorkload"] = run.idle_workload;
   json["violations"] = json_list_of(run.violations);
@@ -425,6 +428,7 @@ RunOutcome read_outcome(JsonReader& reader) {
     reader.read("aborted", run.aborted);
     reader.read("notMeasured", run.not_measured);
   }
+  run.is_observed = reader.is_true("observed");
   reader.read("waitingFor", run.waiting_for);
   if (reader.find("covered") != nullptr) {
     reader.read("covered", run.covered);

@@ -1,6 +1,7 @@
 #include "sim/drill/summary.hpp"
 
 #include "sim/drill/parser.hpp"
+#include "sim/drill/story.hpp"
 #include "tests/sim/drill/drill_texts.hpp"
 
 #include <gmock/gmock.h>
@@ -93,6 +94,43 @@ TEST(Summary, CountsAnObservedRecoveryFromTheFaultAsItHappened) {
   EXPECT_THAT(failed_probes(make_report(observed_late(12s))).at(0).text,
               HasSubstr("it recovered after 12 s"));
   EXPECT_TRUE(failed_probes(make_report(observed_late(9s))).empty());
+}
+
+/// The operator was to recover a lost majority, and users were served soon after the planned time.
+Report observed_recovery(bool has_outage) {
+  auto input = runs_that_recover_after(9s);
+  input.drill.method.push_back({10s, 0s, 0s, 1, RecoverQuorum{"eu/directory/1"}});
+  auto& live = input.live.emplace_back(input.runs.front());
+  live.is_observed = true;
+  live.faults = planned_bands(input.drill.method);
+  for (auto& band : live.faults) {
+    band = {band.label, band.begin, band.begin, {}, true};
+  }
+  if (has_outage) {
+    live.users = {.affected = 1, .total = 1, .by_kind = {{{1, 1}}}, .bad_times = {{6s, 14s}}};
+  } else {
+    live.outages.clear();
+    live.rto = 0s;
+  }
+  return make_report(std::move(input));
+}
+
+TEST(Summary, MarksWhatAnObservedRunDidNotSeeAsPlanned) {
+  const auto report = observed_recovery(true);
+  const auto story = story_of(report.input.drill, report.input.live.front());
+  EXPECT_EQ(story.at(1),
+            "The run only observed, and saw an outage from about 5 s. Planned, but not seen: "
+            "process.kill at 5 s and cluster.recover at 10 s.");
+  EXPECT_EQ(story.back(), "It ended at 14 s. What ended it is unknown.");
+  EXPECT_THAT(timeline_events(report.input.live.front()).front().text,
+              testing::StartsWith("planned: "));
+  EXPECT_THAT(to_html(report), Not(HasSubstr("simulator only")));
+}
+
+TEST(Summary, ClaimsNoFaultIfAnObservedRunSawNoOutage) {
+  const auto report = observed_recovery(false);
+  EXPECT_THAT(story_of(report.input.drill, report.input.live.front()).at(1),
+              HasSubstr("saw no outage"));
 }
 
 TEST(Summary, TellsTheMeasuredRecoveryFromThePredictedOne) {

@@ -145,12 +145,14 @@ class InventoryTest(LiveTest):
         self.write_inventory(upgrade=["sh", "-c", "echo no package >&2; exit 100"])
         run = self.aborted_run(self.start(*CONFIRM, method=TWO_UPGRADES))
         self.assertEqual(run["aborted"], "`upgrade` on home ended with code 100: no package")
+        self.assertEqual([step["planned"] for step in run["timeline"]["faults"]], [False, True])
 
     def test_an_abort_bound_ends_the_fault(self):
         bound = 'abort_if = [{ probe = "browse.success_ratio", below = 0.8 }]'
         run = self.aborted_run(self.start(*CONFIRM, lasts="100s", live=bound))
         self.assertEqual(run["aborted"], "browse.success_ratio went below its bound")
         self.assertEqual(self.faults(), ["kill home 102", "end home"])
+        self.assertEqual(run["timeline"]["faults"][0]["toMs"], run["simulatedMs"])
         wait_for("the healing", self.all_serve)
 
     def test_a_fault_is_renewed_and_ends_when_its_driver_is_killed(self):
@@ -169,6 +171,7 @@ class InventoryTest(LiveTest):
         run = self.outage_run(driver, 4000)
         (fault,) = run["timeline"]["faults"]
         self.assertEqual(fault["toMs"], fault["fromMs"], "an invented end")
+        self.assertEqual((run["observed"], fault["planned"]), (True, True))
         self.assertEqual(self.log.read_text(), "")
 
 
