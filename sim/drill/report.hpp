@@ -24,6 +24,9 @@ struct ReportInput {
   /// Every HEARTH_PROBE that the build has, to tell those that no seed met.
   std::vector<std::string> known_coverage;
   std::optional<Millis> wall_time;  ///< That all runs took together.
+  /// What the live runs were played on: an inventory's name, or the folder of `hearth up`.
+  std::optional<std::string> cluster;
+  std::optional<std::string> date;  ///< When the drill began, in RFC 3339. Older reports have none.
 };
 
 /// One objective against what the runs came to. All values in the unit of `unit`.

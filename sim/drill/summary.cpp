@@ -100,7 +100,65 @@ std::vector<std::string> users_details(const Users& users, const std::vector<Run
   return details;
 }
 
+/// `value` is a recovery time, which may never have come, or a number of changes.
+std::string recovery_text(const ObjectiveResult& result, std::optional<double> value) {
+  if (result.name == "rpo_events") {
+    return fmt::format("{} lost change{}", value.value_or(0), value == 1 ? "" : "s");
+  }
+  if (!value) {
+    return "no recovery";
+  }
+  return value == 0 ? "no outage" : value_text(result.unit, *value);
+}
+
+/// Each live run has to meet the objective, so the worst one counts.
+std::string live_recovery_text(const Report& report, const ObjectiveResult& result,
+                               const Distribution& measured) {
+  const bool is_aborted = std::ranges::any_of(
+      report.input.live, [](const RunOutcome& run) { return run.aborted.has_value(); });
+  // An aborted run may have seen a loss, but not the end of an outage, nor that nothing was lost.
+  const bool has_loss = result.name == "rpo_events" && measured.worst() > 0;
+  return measured.runs() == 0 || (is_aborted && !has_loss)
+             ? "not measured live"
+             : "measured " + recovery_text(result, measured.worst());
+}
+
+std::string beside_objective(const Report& report, const ObjectiveResult& result) {
+  std::vector<std::string> parts;
+  if (result.measured) {
+    parts.push_back(live_recovery_text(report, result, *result.measured));
+  }
+  // A percentile excuses slow seeds, but no loss.
+  const auto percent = result.name == "rto" ? report.input.drill.objectives.percentile : 100;
+  parts.push_back(fmt::format("predicted {} ({})",
+                              recovery_text(result, result.predicted.percentile(percent)),
+                              percent < 100 ? fmt::format("P{}", percent) : "worst seed"));
+  parts.push_back(result.objective
+                      ? "objective at most " + value_text(result.unit, *result.objective)
+                      : "no objective");
+  return fmt::to_string(fmt::join(parts, "; "));
+}
+
 }  // namespace
+
+std::vector<KeyFact> key_facts(const Report& report) {
+  const auto& input = report.input;
+  std::vector<KeyFact> facts;
+  if (input.live.empty()) {
+    facts.push_back({"Cluster", "simulated, in " + enumerated(input.drill.topology.regions)});
+  } else if (input.cluster) {
+    facts.push_back({"Cluster", *input.cluster + (report.is_observed() ? ", observed" : "")});
+  }
+  if (input.date) {
+    facts.push_back({"Date", *input.date});
+  }
+  for (const auto& result : report.objectives) {
+    if (result.name == "rto" || result.name == "rpo_events") {
+      facts.push_back({result.name == "rto" ? "RTO" : "RPO", beside_objective(report, result)});
+    }
+  }
+  return facts;
+}
 
 std::string count_text(const UserCount& count, std::string_view kind) {
   const auto grouped = [](auto number) {  // As the picture of the cluster writes it: 44,400.

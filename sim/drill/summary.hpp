@@ -12,6 +12,15 @@ namespace hearth::drill {
 /// "3 of 3 seeds failed", or "3 of 3 seeds" of a drill that held; live runs follow after a comma.
 [[nodiscard]] std::string tally_text(const Report& report);
 
+/// KeyFact is a line of a report's head, such as "RTO" and "2.2 s measured, ...".
+struct KeyFact {
+  std::string_view name;
+  std::string text;
+};
+
+/// The cluster, the date, and the RTO and RPO beside their objectives, as far as they are known.
+[[nodiscard]] std::vector<KeyFact> key_facts(const Report& report);
+
 /// "seeds 1 to 20", "seed 7", or "seeds 1 to 4, 6" after an interruption.
 [[nodiscard]] std::string seeds_text(const Report& report);
 

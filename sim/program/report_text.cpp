@@ -148,6 +148,9 @@ void tell(const drill::Report& report) {
   const auto& runs = report.input.runs;
   fmt::print("{}: {}{}\n", report.input.drill.name,
              report.verdict == drill::Verdict::held ? "held, " : "", drill::tally_text(report));
+  for (const auto& [name, text] : drill::key_facts(report)) {
+    fmt::print("  {:<9}{}\n", fmt::format("{}:", name), mask_controls(text));
+  }
   const auto featured = drill::featured_run(report);
   fmt::print("  what happened in {}:\n", featured.name);
   for (const auto& paragraph : drill::story_of(report.input.drill, *featured.run)) {

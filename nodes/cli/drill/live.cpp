@@ -129,7 +129,8 @@ Result<LiveTarget> deployed_target(const RunSettings& settings, const drill::Dri
   if (!cluster) {
     return cluster.error();
   }
-  LiveTarget target{std::move(cluster.value()), std::move(plan.value()), inventory.value().data};
+  LiveTarget target{std::move(cluster.value()), std::move(plan.value()), inventory.value().data,
+                    inventory.value().cluster};
   const auto checked = check_leaders(target);
   return checked ? Result<LiveTarget>(std::move(target)) : cannot_run(settings, checked.error());
 }
@@ -156,7 +157,8 @@ Result<LiveTarget> local_target(const RunSettings& settings, const drill::Drill&
   if (!plan) {
     return cannot_run(settings, plan.error());
   }
-  return LiveTarget{std::move(cluster), std::move(plan.value()), settings.on};
+  return LiveTarget{std::move(cluster), std::move(plan.value()), settings.on,
+                    "hearth up in " + settings.on};
 }
 
 }  // namespace
@@ -194,6 +196,7 @@ Result<void> check_on(const std::string& on, const drill::Drill& drill, bool obs
 LiveRuns play_live(const LiveTarget& target) {
   const StopSignals signals;
   LiveRuns runs;
+  runs.cluster = target.name;
   for (std::uint32_t i = 1; i <= target.plan.drill.live.repeats; ++i) {
     const drill::LiveSetting setting{target.plan,
                                      target.cluster,

@@ -16,11 +16,13 @@ struct LiveTarget {
   drill::ClusterOrders cluster;
   drill::LivePlan plan;
   std::filesystem::path data;
+  std::string name;  ///< For the report.
 };
 
 struct LiveRuns {
   std::vector<drill::RunOutcome> outcomes;
   bool interrupted = false;
+  std::optional<std::string> cluster;  ///< As `LiveTarget::name`.
 };
 
 /// The cluster of `settings.on`, with what of the drill can be done there, approved. Nothing: it

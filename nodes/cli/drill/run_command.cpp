@@ -1,6 +1,7 @@
 #include "messages/base/probe.hpp"
 #include "nodes/cli/drill/live.hpp"
 #include "nodes/common/support/program/version.hpp"
+#include "nodes/common/support/text/time_text.hpp"
 #include "sim/drill/control.hpp"
 #include "sim/drill/report.hpp"
 #include "sim/drill/warnings.hpp"
@@ -81,9 +82,11 @@ class Rehearsal final {
   }
 
   /// Nothing: no run ended. `live`: what was measured on a cluster.
-  std::optional<drill::Report> report(std::vector<drill::RunOutcome> live) {
+  std::optional<drill::Report> report(const LiveRuns& live) {
     drill::ReportInput input;
-    input.live = std::move(live);
+    input.live = live.outcomes;
+    input.cluster = live.cluster;
+    input.date = time_text(began_at_);
     for (std::size_t i = 0; i < results_.size(); i += copies()) {
       if (results_[i]) {
         input.runs.push_back(results_[i]->outcome);
@@ -146,6 +149,7 @@ class Rehearsal final {
   drill::Drill drill_;
   drill::Profile profile_;
   std::vector<std::optional<WorkResult>> results_;  ///< By seed; to compare them, each twice.
+  WallTime began_at_ = wall_now();
   std::size_t ended_ = 0;
   std::size_t failed_ = 0;
   std::chrono::milliseconds wall_time_{0};
@@ -262,7 +266,7 @@ DrillExit run_drills(const RunSettings& settings) {
     live = play_live(*target);
   }
   rehearsal.check_determinism();
-  const auto report = rehearsal.report(std::move(live.outcomes));
+  const auto report = rehearsal.report(live);
   if (!played) {
     say(fmt::format("{} after {} of {} seeds", played.error().detail,
                     report ? report->input.runs.size() : 0, rehearsal.seeds()));

@@ -42,12 +42,17 @@ std::string speed_text(const ReportInput& input) {
 std::string head(const Report& report) {
   const auto& drill = report.input.drill;
   const bool held = report.verdict == Verdict::held;
+  std::string facts;
+  for (const auto& [name, text] : key_facts(report)) {
+    facts += fact(name, text);
+  }
   return fmt::format(
       R"(<header><div><div class="eyebrow">Hearth drill, {}</div><h1>{}</h1>
 <p class="lead">{}</p></div><div class="verdict {}">{}<small>{}</small></div></header>
+<dl class="facts">{}</dl>
 )",
       seeds_text(report), escaped(drill.name), escaped(drill.says), held ? "good" : "bad",
-      held ? "Held" : "Failed", tally_text(report));
+      held ? "Held" : "Failed", tally_text(report), facts);
 }
 
 std::string story_card(const Report& report) {

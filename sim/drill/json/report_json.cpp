@@ -168,6 +168,8 @@ std::string to_json(const Report& report) {
   json["drill"] = drill.name;
   json["verdict"] = name_of(report.verdict);
   json["format"] = report_format;
+  json["cluster"] = input.cluster ? Json(*input.cluster) : Json(nullptr);
+  json["date"] = input.date ? Json(*input.date) : Json(nullptr);
   json["users"] = {{"predicted", users_of(input.runs)}, {"measured", users_of(input.live)}};
   json["story"] = story_of(drill, *featured_run(report).run);
   json["says"] = drill.says;

@@ -45,6 +45,10 @@ ReportInput read_input(JsonReader& root) {
   root.read("source", input.source);
   root.read("build", input.build);
   root.read("profile", input.profile);
+  if (root.find("date") != nullptr) {
+    root.read("cluster", input.cluster);
+    root.read("date", input.date);
+  }
   input.checked = checked_in(root);
   root.objects("runs", [&input](JsonReader entry) { input.runs.push_back(read_outcome(entry)); });
   root.objects("live", [&input](JsonReader entry) { input.live.push_back(read_outcome(entry)); });

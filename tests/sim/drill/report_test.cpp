@@ -148,6 +148,8 @@ TEST(ReportJson, BeginsWithDrillAndVerdict) {
 TEST(ReportJson, OfAnEarlierReleaseLacksTheKindsOfUsersAndTheWork) {
   auto document = json::parse(to_json(report_of(MadeUp::all_held)));
   document["worst"].erase("work");
+  document.erase("cluster");
+  document.erase("date");
   for (auto& run : document["runs"]) {
     run["users"].erase("byKind");
     run["users"].erase("longest");
@@ -189,6 +191,7 @@ TEST(ReportPage, EscapesEveryTextThatItShows) {
   const std::string evil = "<img onerror='x' alt=\"&\">";
   auto input = made_up_runs(shipped("region-loss-hard"), 5, MadeUp::some_failed);
   input.source = input.build = input.profile = input.drill.says = evil;
+  input.date = evil;
   input.known_coverage = {evil};
   auto& run = input.runs[4];
   run.lost_events = {{evil, evil, evil, 1s, evil}};

@@ -10,6 +10,7 @@
 #include <nlohmann/json.hpp>
 #include <string>
 #include <utility>
+#include <vector>
 
 namespace hearth::drill {
 namespace {
@@ -131,6 +132,46 @@ TEST(Summary, ClaimsNoFaultIfAnObservedRunSawNoOutage) {
   const auto report = observed_recovery(false);
   EXPECT_THAT(story_of(report.input.drill, report.input.live.front()).at(1),
               HasSubstr("saw no outage"));
+}
+
+std::vector<std::string> head_of(ReportInput input) {
+  const auto read_back = report_from_json(to_json(make_report(std::move(input)))).value();
+  std::vector<std::string> lines;
+  for (const auto& [name, text] : key_facts(read_back)) {
+    lines.push_back(std::string(name) + ": " + text);
+  }
+  return lines;
+}
+
+TEST(Summary, BeginsWithClusterDateRtoAndRpo) {
+  auto input = runs_that_recover_after(9s);
+  input.live = observed_late(12s).live;
+  input.cluster = "staging";
+  input.date = "2027-01-08T10:00:00Z";
+  input.drill.objectives.rpo_events = 0;
+  input.live.front().lost_events.resize(1);
+  EXPECT_THAT(head_of(input),
+              ElementsAre("Cluster: staging", "Date: 2027-01-08T10:00:00Z",
+                          "RTO: measured 12 s; predicted 9 s (worst seed); objective at most 10 s",
+                          "RPO: measured 1 lost change; predicted 0 lost changes (worst seed); "
+                          "objective at most 0"));
+}
+
+TEST(Summary, GivesTheRtoAtThePercentileThatIsJudged) {
+  auto input = runs_that_recover_after(9s);
+  input.drill.objectives.percentile = 50;
+  input.runs.back().rto.reset();
+  EXPECT_THAT(head_of(input), ElementsAre("Cluster: simulated, in us and eu",
+                                          "RTO: predicted 9 s (P50); objective at most 10 s",
+                                          testing::EndsWith("no objective")));
+}
+
+TEST(Summary, ClaimsNeitherRtoNorRpoOfAnAbortedRun) {
+  auto input = runs_that_recover_after(9s);
+  input.live = {input.runs.front()};
+  input.live.front().aborted = "interrupted";
+  EXPECT_THAT(head_of(input), ElementsAre(testing::StartsWith("RTO: not measured live"),
+                                          testing::StartsWith("RPO: not measured live")));
 }
 
 TEST(Summary, TellsTheMeasuredRecoveryFromThePredictedOne) {
