@@ -115,6 +115,7 @@ hearth_test(nodes_drill IN nodes_cluster
     nodes/drills/live/account_history_test.cpp nodes/drills/live/live_driver_test.cpp
     nodes/drills/live/live_plan_test.cpp nodes/drills/live/live_record_test.cpp
     nodes/drills/live/inventory_test.cpp nodes/drills/live/browser_dial_test.cpp
+    nodes/drills/live/drafts_test.cpp
   LINKS hearth::node_drill)
 
 # An emulated network between processes; the part with namespaces needs root.

@@ -28,8 +28,8 @@ foreach(file IN LISTS files)
     LABELS "system;system_${stem}" FIXTURES_REQUIRED demo_library ENVIRONMENT "${environment}")
 endforeach()
 # The longest begin first. They mostly wait, so they are done beside tests that compute.
-foreach(stem IN ITEMS drill drill_directories drill_inventory drill_network drill_outage edge acme
-    drawn_outages renderer player fleet offline_lan health stream_leak access_model)
+foreach(stem IN ITEMS drill drill_directories drill_init drill_inventory drill_network drill_outage
+    edge acme drawn_outages renderer player fleet offline_lan health stream_leak access_model)
   set_tests_properties(system_${stem}_test PROPERTIES COST 95)
 endforeach()
 # These keep FFmpeg busy, which yields to other work. One runs at a time, beside tests that wait.

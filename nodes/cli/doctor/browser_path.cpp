@@ -234,12 +234,12 @@ std::optional<std::string> only_server_behind(const std::string& name, const sea
   return has_others ? only : std::nullopt;
 }
 
+}  // namespace
+
 bool has_geographic_dns(const std::string& domain) {
   const auto found = published_addresses(fmt::format("{}.{}", geographic_label, domain));
   return std::ranges::count(found, std::string(geographic_address)) > 0;
 }
-
-}  // namespace
 
 std::vector<std::string> single_edge_warnings(const seal::NodeList& list) {
   const auto service = find_edges(list);

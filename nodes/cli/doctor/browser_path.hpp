@@ -21,6 +21,9 @@ namespace hearth::cli::doctor {
 [[nodiscard]] std::optional<Verdict> path_to_edges(const seal::NodeList& list,
                                                    const std::string& cluster = {});
 
+/// Whether the zone of `domain` says that its answers depend on who asks.
+[[nodiscard]] bool has_geographic_dns(const std::string& domain);
+
 /// For a service with several edges, which all answer: a cause and a remedy if DNS or the site's
 /// certificate makes it depend on one of them.
 [[nodiscard]] std::vector<std::string> single_edge_warnings(const seal::NodeList& list);

@@ -1,8 +1,8 @@
 # hearth-drill: a program of its own, because the simulator swaps libsodium's random source and must
 # not load CAF's io module. `hearth drill` runs it.
 hearth_layer(cli_drill FOLDER nodes/cli/drill
-  SOURCES live.cpp run_command.cpp
-  HEADERS live.hpp
+  SOURCES init_command.cpp live.cpp run_command.cpp
+  HEADERS init_command.hpp live.hpp
   PUBLIC hearth::sim_program hearth::node_drill
   PRIVATE fmt::fmt nlohmann_json::nlohmann_json)
 

@@ -1,6 +1,7 @@
 // hearth-drill: rehearses disasters on virtual time. docs/drills/README.md teaches it.
 
 #include "messages/base/invariant.hpp"
+#include "nodes/cli/drill/init_command.hpp"
 #include "nodes/cli/drill/live.hpp"
 #include "nodes/common/support/program/version.hpp"
 #include "sim/program/check_command.hpp"
@@ -129,6 +130,16 @@ void add_list(CLI::App& app, Chosen& chosen) {
   list->add_flag("--json", *json, "As JSON");
   list->callback(
       [&chosen, json] { chosen = [json] { return static_cast<int>(list_drills(*json)); }; });
+}
+
+void add_init(CLI::App& app, Chosen& chosen) {
+  auto* init = app.add_subcommand(
+      "init", "On a server: write drills and an inventory with the running cluster's topology");
+  auto settings = std::make_shared<InitSettings>();
+  init->add_option("--data", settings->data,
+                   "Data folder of a directory or server (default: one of yours that runs)");
+  init->add_option("-o,--output", settings->output, "A folder (default: this one)");
+  on(init, chosen, settings, init_drills);
 }
 
 void add_check(CLI::App& app, Chosen& chosen) {
@@ -264,8 +275,9 @@ void add_work(CLI::App& app, Chosen& chosen) {
 }
 
 /// Each begins with its command, whose help it ends.
-constexpr std::array<std::string_view, 10> examples{
+constexpr std::array<std::string_view, 11> examples{
     "list",
+    "init --output drills",
     "check my-drill.toml",
     "run region-loss-hard --seeds 20 --report out",
     "run evening-peak --vary topology.super_peers_per_region=1..4",
@@ -294,7 +306,7 @@ int run(int argc, char** argv) {
       "Exit codes: 0 held, 1 an objective or promise failed, 2 a wrong drill, file or "
       "option, 3 a control failed for the wrong reason, 130 interrupted.");
   Chosen chosen;
-  for (const auto add : {add_list, add_check, add_run, add_replay, add_shrink, add_report,
+  for (const auto add : {add_list, add_init, add_check, add_run, add_replay, add_shrink, add_report,
                          add_compare, add_calibrate, add_swarm, add_work}) {
     add(app, chosen);
   }

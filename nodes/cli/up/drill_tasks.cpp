@@ -1,11 +1,16 @@
 // What drills leave to processes of their own: `hearth up` and `hearth-drill` start them.
 
 #include "nodes/cli/command.hpp"
+#include "nodes/cli/doctor/browser_path.hpp"
+#include "nodes/cluster/admin/cluster_client.hpp"
+#include "nodes/cluster/admin/server_files.hpp"
+#include "nodes/cluster/roles/server_overview.hpp"
 #include "nodes/common/support/config/cluster_file.hpp"
 #include "nodes/common/support/config/node_list_file.hpp"
 #include "nodes/common/support/text/time_text.hpp"
 #include "nodes/drills/live/account_prober.hpp"
 #include "nodes/launch/succession.hpp"
+#include "storage/input/bounded_json.hpp"
 
 #include <CLI/Config.hpp>
 #include <CLI/Formatter.hpp>
@@ -13,6 +18,7 @@
 #include <chrono>
 #include <cstdio>
 #include <filesystem>
+#include <fmt/format.h>
 #include <memory>
 #include <poll.h>
 #include <string>
@@ -62,6 +68,22 @@ Result<void> command_accounts(const fs::path& data, double per_s) {
   return prober.read_all(reading_budget);
 }
 
+/// Prints a directory's overview of the servers, and what else `hearth drill init` has to know.
+Result<void> describe_cluster(const fs::path& data) {
+  HEARTH_TRY_VALUE(client, ClusterClient::find(data));
+  const auto folder = client.folders().front();
+  HEARTH_TRY_VALUE(overview, ask_server_overview(folder));
+  auto json = input::json_or_null<Json>(overview);
+  if (const auto refusal = text_at(json, "error"); !json.is_object() || !refusal.empty()) {
+    return Error{ErrorCode::message_malformed, "the directory gave no overview: " + refusal};
+  }
+  const auto domain = text_at(json, "domain");
+  json["geographicDns"] = !domain.empty() && doctor::has_geographic_dns(domain);
+  json["served"] = exports::server_above(folder).has_value();
+  fmt::print("{}\n", input::dump_json(json));
+  return {};
+}
+
 }  // namespace
 
 void add_drill_tasks(CLI::App& app, Invocation& invocation) {
@@ -77,6 +99,10 @@ void add_drill_tasks(CLI::App& app, Invocation& invocation) {
   commands->add_option("--per-s", flags->per_s)->check(CLI::Range(0.001, commands_per_s_max));
   commands->callback(
       [flags, &invocation] { report(invocation, command_accounts(flags->data, flags->per_s)); });
+
+  auto* describe = app.add_subcommand("describe-cluster", "")->group("");
+  describe->add_option("--data", flags->data);
+  describe->callback([flags, &invocation] { report(invocation, describe_cluster(flags->data)); });
 
   auto* succeed = app.add_subcommand("take-place", "")->group("");
   succeed->add_option("--data", flags->data)->required();

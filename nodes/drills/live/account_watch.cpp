@@ -27,12 +27,6 @@ constexpr auto watch_timeout = std::chrono::seconds(50);
 constexpr int look_every_ms = 50;
 constexpr double commands_per_s_max = 1000;
 
-std::string program() {
-  std::error_code error;
-  const auto beside = fs::read_symlink("/proc/self/exe", error).parent_path() / "hearth";
-  return fs::exists(beside, error) ? beside.string() : sandbox::find_program("hearth");
-}
-
 /// Reading end and writing end.
 std::pair<UniqueFd, UniqueFd> make_pipe() {
   std::array<int, 2> fds{-1, -1};
@@ -41,6 +35,12 @@ std::pair<UniqueFd, UniqueFd> make_pipe() {
 }
 
 }  // namespace
+
+std::string hearth_program() {
+  std::error_code error;
+  const auto beside = fs::read_symlink("/proc/self/exe", error).parent_path() / "hearth";
+  return fs::exists(beside, error) ? beside.string() : sandbox::find_program("hearth");
+}
 
 Result<std::unique_ptr<AccountWatch>> AccountWatch::start(const fs::path& data,
                                                           double commands_per_s,
@@ -52,7 +52,7 @@ Result<std::unique_ptr<AccountWatch>> AccountWatch::start(const fs::path& data,
                  fmt::format("cannot make a pipe: {}", std::strerror(errno))};
   }
   const auto rate = fmt::format("{}", std::clamp(commands_per_s, 0.001, commands_per_s_max));
-  const auto path = program();
+  const auto path = hearth_program();
   if (path.empty()) {
     return Error{ErrorCode::not_found, "cannot start hearth: No such file or directory"};
   }

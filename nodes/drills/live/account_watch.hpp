@@ -10,9 +10,13 @@
 #include <atomic>
 #include <filesystem>
 #include <memory>
+#include <string>
 #include <thread>
 
 namespace hearth::drill {
+
+/// The `hearth` beside this program, or else the one on PATH. Empty if there is none.
+[[nodiscard]] std::string hearth_program();
 
 /// One thread, but for the history.
 class AccountWatch final {

@@ -70,7 +70,9 @@ class Machine:
             self.process.wait(timeout=PATIENCE)
 
 
-class ServeTest(unittest.TestCase):
+class ServeSite(unittest.TestCase):
+    """One server, to which a test adds others and a household."""
+
     def setUp(self):
         self.work = pathlib.Path(tempfile.mkdtemp(prefix="hearth-"))
         self.addCleanup(shutil.rmtree, self.work, ignore_errors=True)
@@ -118,6 +120,8 @@ class ServeTest(unittest.TestCase):
             self.assertNotIn("partly", admitter.operate("cluster", "status"))
         return server
 
+
+class ServeTest(ServeSite):
     def test_only_the_current_invitation_creates_accounts(self):
         self.assertEqual(self.server.operate("invite"), self.invitation)
         self.assertIn("only by invitation", self.sign_up(
