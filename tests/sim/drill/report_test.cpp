@@ -153,7 +153,9 @@ TEST(ReportJson, OfAnEarlierReleaseLacksTheKindsOfUsersAndTheWork) {
   for (auto& run : document["runs"]) {
     run["users"].erase("byKind");
     run["users"].erase("longest");
-    run["users"].erase("badMoments");
+    for (const auto* later : {"servedBadlyMs", "badTimes", "badMoments"}) {
+      run["users"].erase(later);
+    }
   }
   EXPECT_THAT(schema_errors(document, schema()), IsEmpty());
   EXPECT_THAT(to_html(report_from_json(document.dump()).value()),
