@@ -47,12 +47,14 @@ TEST(HearthDrill, ReturnsOneWhereADrillFailedAndSaysHowToLook) {
   shell.write("no.toml", impossible_drill());
   const auto ran = shell.run("hearth drill run no.toml --seeds 3..3");
   EXPECT_EQ(ran.exit_code, 1) << ran.err;
-  EXPECT_THAT(ran.out,
-              AllOf(StartsWith("impossible: 1 of 1 seeds failed\n  what happened in seed 3:\n"),
-                    HasSubstr("affected, and "), HasSubstr("\n  browse.p99 (at most 1 ms"),
-                    HasSubstr("timeline of seed 3:"), HasSubstr("objectives over seed 3:"),
-                    HasSubstr("seed 3: steady state never restored"),
-                    HasSubstr("hearth drill replay no.toml --seed 3")));
+  EXPECT_THAT(
+      ran.out,
+      AllOf(StartsWith("impossible: 1 of 1 seeds failed\n  Cluster: simulated, in eu\n"),
+            HasSubstr("\n  RTO:     predicted no recovery"),
+            HasSubstr("\n  what happened in seed 3:\n"), HasSubstr("affected, and "),
+            HasSubstr("\n  browse.p99 (at most 1 ms"), HasSubstr("timeline of seed 3:"),
+            HasSubstr("objectives over seed 3:"), HasSubstr("seed 3: steady state never restored"),
+            HasSubstr("hearth drill replay no.toml --seed 3")));
 }
 
 TEST(HearthDrill, GivesTheSameRunsInAnyOrderOfProcesses) {
