@@ -28,6 +28,7 @@ std::string region_name_for(std::string shown, const std::vector<std::string>& t
   std::ranges::transform(shown, shown.begin(), [](unsigned char each) {
     return std::isalnum(each) != 0 ? static_cast<char>(std::tolower(each)) : '-';
   });
+  shown.erase(0, shown.find_first_not_of('-'));  // An IPv6 address begins with a bracket.
   for (auto number = taken.size() + 1;
        shown.empty() || role_from(shown) || std::ranges::contains(taken, shown); ++number) {
     shown = fmt::format("region-{}", number);
