@@ -9,6 +9,7 @@ import csv
 import json
 import os
 import re
+import shutil
 import subprocess
 import tomllib
 from urllib.parse import urlsplit
@@ -166,6 +167,15 @@ class Week:
                                             ("annika", HOSTS["three"], None)], typed
         assert sum(bool(each["rootKey"]) for each in changes) >= 3, changes
 
+    @step("She writes the quarterly drills from the cluster, and predicts them")
+    def drill(self):
+        self.olga.hearth("drill", "init")
+        for name in ("lose-region", "lose-majority"):
+            topology = tomllib.loads((self.olga.folder / f"{name}.toml").read_text())["topology"]
+            assert len(topology["regions"]) == len(HOSTS), topology
+            said = self.olga.hearth("drill", "run", f"{name}.toml", "--seeds", 1)
+            assert re.search("Date: .*\n.*RTO: .*\n.*RPO: ", said), said
+
     @step("Both households lose their keys and want to leave, so Olga exports and suspends them")
     def export(self):
         for name, home in self.homes.items():
@@ -180,9 +190,10 @@ class Week:
     @step("A week passes, and one server comes back with the previous release")
     def pass_a_week(self):
         machines = (*self.homes.values(), *self.servers.running.values())
+        self.servers.ahead_s = 7 * 24 * 3600
         for machine in machines:
             machine.stop()
-            machine.shift_clocks(wall=7 * 24 * 3600)
+            machine.shift_clocks(wall=self.servers.ahead_s)
         (self.servers.running["three"].folder / "hearth").symlink_to(
             os.environ["HEARTH_OLD_PROGRAM"])
         for server in self.servers.running.values():
@@ -253,6 +264,7 @@ class Week:
     def restore(self):
         before = self.history()
         (self.servers.offline / "root-3.key").replace(self.servers.offline / "root-1.key")
+        shutil.copy(self.olga.folder / DATA / "server/cluster.toml", self.servers.offline)
         self.servers.export()
         self.servers.lose_all()
         self.servers.restore()
@@ -267,8 +279,8 @@ def main(work):
         servers.start()
         week = Week(servers)
         for task in (week.move_in, week.find_causes, week.act_on_a_report, week.bill,
-                     week.change_operators, week.export, week.pass_a_week, week.erase,
-                     week.play_at_home, week.search_the_servers, week.restore):
+                     week.change_operators, week.drill, week.export, week.pass_a_week,
+                     week.erase, week.play_at_home, week.search_the_servers, week.restore):
             task()
 
 

@@ -84,6 +84,7 @@ class Servers:
         self.offline, self.exports = work / "offline", work / "exports"
         self.invitation = self.root = None
         self.acme_flags = ()
+        self.ahead_s = 0  # Of the clocks of new machines.
 
     def __enter__(self):
         create_edge_network(self.work)
@@ -105,6 +106,7 @@ class Servers:
         """A link `hearth` in the machine's folder makes it run another release."""
         path = f"{self.work / name}:{Path(os.environ['HEARTH_PROGRAM']).parent}:/usr/bin"
         made = Machine(self.work / name, enter=network.enter(host) + AS_USER, path=path)
+        made.shift_clocks(wall=self.ahead_s)
         self.stack.callback(made.close)
         return made
 
