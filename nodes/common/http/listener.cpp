@@ -4,6 +4,7 @@
 #include <fcntl.h>
 #include <fmt/format.h>
 #include <set>
+#include <sys/socket.h>
 #include <utility>
 
 namespace hearth::http {
@@ -102,6 +103,8 @@ void Listener::serve(std::function<void(Socket)> welcome) {
 void Listener::close() {
   ErrorCodeOf ignored;
   for (auto& acceptor : acceptors_) {
+    // A forked child of a host program has the socket too, and would keep the port.
+    ::shutdown(acceptor.native_handle(), SHUT_RDWR);
     acceptor.close(ignored);
   }
 }

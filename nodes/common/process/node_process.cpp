@@ -24,6 +24,7 @@
 #include "nodes/common/support/files/commit_thread.hpp"
 #include "nodes/common/support/files/daily_purge.hpp"
 #include "nodes/common/support/files/data_folder.hpp"
+#include "nodes/common/support/files/folder_anchor.hpp"
 #include "nodes/common/support/monitoring/admin_server.hpp"
 #include "nodes/common/support/monitoring/logging.hpp"
 #include "nodes/common/support/network/tunnel_routes.hpp"
@@ -65,6 +66,7 @@ struct NodeProcess::State {
   SystemClock own_clock;
   Metrics metrics;
   std::unique_ptr<DataFolder> folder;
+  std::shared_ptr<const FolderAnchor> anchor;  ///< Of a home.
   seal::Identity identity;
   std::optional<NodeListKeeper> lists;  ///< Empty in a standalone node.
   bool was_connected = false;           ///< To any server, at the last look.
@@ -95,6 +97,7 @@ struct NodeProcess::State {
   Result<void> load();
   Result<void> bind(const std::vector<seal::Endpoint>& listen);
   Result<void> open_log();
+  Result<void> check_folder() const { return anchor ? anchor->check() : Result<void>(); }
   void purge_log(std::atomic<bool>& cancelled);
   [[nodiscard]] LinkMaker link_maker();
   void take_nodes();
@@ -148,7 +151,7 @@ Result<void> NodeProcess::State::bind(const std::vector<seal::Endpoint>& listen)
 }
 
 Result<void> NodeProcess::State::open_log() {
-  commits.emplace();
+  commits.emplace(CommitThread::usual_mark_delay, [this] { return check_folder(); });
   auto how = log_options(options.data, role_name);
   how.access = options.is_log_read_only ? storage::LogAccess::read : storage::LogAccess::write;
   // On an almost full disk, the first log of a server would take the room that the others need.
@@ -156,11 +159,11 @@ Result<void> NodeProcess::State::open_log() {
   std::error_code unknown;
   how.may_preallocate =
       !is_server() || std::filesystem::space(options.data, unknown).available >= ample_bytes;
-  auto opened = storage::RocksEventLog::open(how, *commits);
-  if (!opened) {
-    return opened.error();
+  HEARTH_TRY_VALUE(opened, storage::RocksEventLog::open(how, *commits));
+  log = std::move(opened);
+  if (role == Role::home) {
+    anchor = FolderAnchor::drop(options.data, options.data / "log/acked");
   }
-  log = std::move(opened.value());
   if (!options.is_log_read_only) {
     purge.emplace([this](std::atomic<bool>& cancelled) { purge_log(cancelled); });
   }
@@ -259,18 +262,11 @@ Result<std::unique_ptr<NodeProcess>> NodeProcess::open(const NodeOptions& option
   auto state = std::make_unique<State>(options, stop);
   state->role = role;
   state->role_name = role_name;
-  auto folder = DataFolder::open_existing(options.data, role_name);
-  if (!folder) {
-    return folder.error();
-  }
-  state->folder = std::move(folder.value());
-  for (const auto& step : {std::function<Result<void>()>([&] { return state->load(); }),
-                           std::function<Result<void>()>([&] { return state->bind(listen); }),
-                           std::function<Result<void>()>([&] { return state->open_log(); })}) {
-    if (auto done = step(); !done) {
-      return done.error();
-    }
-  }
+  HEARTH_TRY_VALUE(folder, DataFolder::open_existing(options.data, role_name));
+  state->folder = std::move(folder);
+  HEARTH_TRY(state->load());
+  HEARTH_TRY(state->bind(listen));
+  HEARTH_TRY(state->open_log());
   if (state->lists) {
     state->link_health = std::make_shared<LinkHealth>(role, *state->counters, state->clock,
                                                       state->lists->current().list);
@@ -453,7 +449,9 @@ Result<void> NodeProcess::serve(const std::vector<seal::Endpoint>& more, const S
   announce_ready(state.options.ready_fd, ready);
   auto ended = state.stop.wait(list_period);
   for (; !ended; ended = state.stop.wait(list_period)) {
-    if (state.lists) {
+    if (const auto in_place = state.check_folder(); !in_place) {
+      state.stop.fail(in_place.error());
+    } else if (state.lists) {
       state.take_nodes();
       state.find_region();
     }
@@ -464,9 +462,6 @@ Result<void> NodeProcess::serve(const std::vector<seal::Endpoint>& more, const S
     }
     for (const auto& changed : state.health.poll(std::chrono::steady_clock::now())) {
       log_health(changed);
-      if (hooks.health_changed) {
-        hooks.health_changed(changed);
-      }
     }
   }
   state.serving = false;

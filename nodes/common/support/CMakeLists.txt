@@ -8,7 +8,7 @@ hearth_layer(node_support FOLDER nodes/common/support
     files/data_folder.cpp files/file_watch.cpp files/files.cpp files/output_target.cpp
     files/spare_room.cpp files/temporary_folder.cpp files/text_file.cpp files/token_file.cpp
     monitoring/journal.cpp monitoring/logging.cpp monitoring/metrics.cpp
-    monitoring/process_metrics.cpp
+    monitoring/process_metrics.cpp monitoring/log_file.cpp files/folder_anchor.cpp
     network/address.cpp network/order_socket.cpp network/public_address.cpp network/resolver.cpp
     network/runtime_socket.cpp network/trusted_roots.cpp network/tunnel_routes.cpp
     program/companion_program.cpp program/descriptors.cpp program/exit_code.cpp
@@ -23,7 +23,7 @@ hearth_layer(node_support FOLDER nodes/common/support
     files/spare_room.hpp
     files/temporary_folder.hpp files/text_file.hpp files/token_file.hpp files/unique_fd.hpp
     monitoring/journal.hpp monitoring/logging.hpp monitoring/metrics.hpp
-    monitoring/process_metrics.hpp
+    monitoring/process_metrics.hpp monitoring/log_file.hpp files/folder_anchor.hpp
     network/address.hpp network/order_socket.hpp network/outside_port.hpp network/public_address.hpp
     network/resolver.hpp network/runtime_socket.hpp network/trusted_roots.hpp
     network/tunnel_routes.hpp

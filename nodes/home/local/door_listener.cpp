@@ -31,6 +31,7 @@ class DoorListener::Impl {
       thread_.request_stop();
       wake();
       thread_.join();
+      ::shutdown(listener_.get(), SHUT_RDWR);  // A forked child would keep the port.
     }
   }
 

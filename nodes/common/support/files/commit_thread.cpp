@@ -6,8 +6,9 @@
 
 namespace hearth {
 
-CommitThread::CommitThread(Millis mark_after)
+CommitThread::CommitThread(Millis mark_after, std::function<Result<void>()> confirm)
     : mark_after_(mark_after),
+      confirm_(std::move(confirm)),
       marker_([this] { write_marks(); }),
       writer_([this] { write_batches(); }) {}
 
@@ -44,6 +45,9 @@ std::optional<CommitThread::Job> CommitThread::next_job() {
 void CommitThread::write_batches() {
   while (auto job = next_job()) {
     auto outcome = job->steps.write_and_sync();
+    if (outcome && confirm_) {
+      outcome = confirm_();
+    }
     if (outcome && job->steps.mark) {
       batch_is_durable(std::move(job->steps.mark));
     }

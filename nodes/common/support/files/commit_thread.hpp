@@ -4,6 +4,7 @@
 #include "storage/commit_engine.hpp"
 
 #include <condition_variable>
+#include <functional>
 #include <mutex>
 #include <optional>
 #include <thread>
@@ -18,8 +19,12 @@ namespace hearth {
 /// waits for the commit under way and for the last mark.
 class CommitThread final : public storage::CommitEngine {
  public:
+  static constexpr Millis usual_mark_delay{5};
+
   /// A batch is marked `mark_after` its end, or sooner by the mark of a later one.
-  explicit CommitThread(Millis mark_after = Millis{5});
+  /// A batch counts as durable only if `confirm` succeeds after its sync.
+  explicit CommitThread(Millis mark_after = usual_mark_delay,
+                        std::function<Result<void>()> confirm = {});
   ~CommitThread() override;
 
   void run(storage::CommitSteps steps, Done done) override;
@@ -38,6 +43,7 @@ class CommitThread final : public storage::CommitEngine {
   void batch_is_durable(Mark mark);
 
   const Millis mark_after_;
+  const std::function<Result<void>()> confirm_;
   std::mutex mutex_;
   std::condition_variable wake_writer_;
   std::condition_variable wake_marker_;

@@ -80,6 +80,11 @@ Result<void> check_role(const fs::path& folder, std::string_view role) {
 DataFolder::DataFolder(fs::path path, UniqueFd lock)
     : path_(std::move(path)), lock_(std::move(lock)) {}
 
+/// Closing would not release a lock that a forked child of a host program shares.
+DataFolder::~DataFolder() {
+  ::flock(lock_.get(), LOCK_UN);
+}
+
 Result<std::unique_ptr<DataFolder>> DataFolder::open(const fs::path& path, std::string_view role) {
   const auto absolute = absolute_path(path);
   if (!absolute) {
@@ -146,7 +151,9 @@ Result<std::string> role_of_folder(const fs::path& path) {
 
 bool is_in_use(const fs::path& path) {
   const UniqueFd fd(::open((path / "lock").c_str(), O_RDWR | O_CLOEXEC));
-  return fd && ::flock(fd.get(), LOCK_SH | LOCK_NB) != 0;
+  const bool is_held = fd && ::flock(fd.get(), LOCK_SH | LOCK_NB) != 0;
+  ::flock(fd.get(), LOCK_UN);
+  return is_held;
 }
 
 Result<seal::Identity> load_identity(const fs::path& path) {

@@ -32,6 +32,10 @@ class DataFolder {
   [[nodiscard]] static Result<std::unique_ptr<DataFolder>> open_existing(
       const std::filesystem::path& path, std::string_view role);
 
+  DataFolder(const DataFolder&) = delete;
+  DataFolder& operator=(const DataFolder&) = delete;
+  ~DataFolder();
+
   [[nodiscard]] const std::filesystem::path& path() const { return path_; }
 
   /// Errors: `not_found`, `message_malformed`, `not_readable` (its mode lets others read it).

@@ -1,5 +1,6 @@
 #include "nodes/common/support/files/files.hpp"
 
+#include "nodes/common/support/files/folder_anchor.hpp"
 #include "nodes/common/support/files/output_target.hpp"
 #include "nodes/common/support/files/unique_fd.hpp"
 #include "storage/input/bounded_file.hpp"
@@ -128,6 +129,7 @@ Result<void> write_file(const fs::path& path, std::string_view text, mode_t mode
 Result<void> make_folder(const fs::path& path) {
   std::error_code error;
   const auto absolute = fs::absolute(path, error);
+  HEARTH_TRY(FolderAnchor::check_around(absolute));
   if (fs::is_directory(absolute, error)) {
     return {};
   }

@@ -1,6 +1,7 @@
 #include "nodes/common/support/monitoring/logging.hpp"
 
 #include "messages/base/invariant.hpp"
+#include "nodes/common/support/monitoring/log_file.hpp"
 #include "nodes/common/support/text/json_text.hpp"
 #include "nodes/common/support/text/time_text.hpp"
 
@@ -146,7 +147,7 @@ void write(Level level, std::string_view event, std::string_view message,
       listening().tell(level, event, fields);
     }
   }
-  if (logger == nullptr || !logger->should_log(spdlog_level(level))) {
+  if (logger == nullptr ? level == Level::debug : !logger->should_log(spdlog_level(level))) {
     return;
   }
   std::vector<Field> all{{"ts", timestamp()}, {"level", std::string(name_of(level))}};
@@ -154,7 +155,12 @@ void write(Level level, std::string_view event, std::string_view message,
   all.push_back({"event", std::string(event)});
   all.push_back({"msg", std::string(message)});
   all.insert(all.end(), fields.begin(), fields.end());
-  logger->log(spdlog_level(level), spdlog::string_view_t(format_line(lines().json, all)));
+  const auto line = format_line(lines().json, all);
+  if (logger == nullptr) {
+    append_to_log_files(line);
+    return;
+  }
+  logger->log(spdlog_level(level), spdlog::string_view_t(line));
 }
 
 }  // namespace hearth::logs
