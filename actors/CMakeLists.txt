@@ -40,7 +40,7 @@ hearth_layer(machines FOLDER actors
     library/catalogue/folder_ids.cpp library/catalogue/library_scan.cpp
     library/catalogue/missing_places.cpp library/catalogue/move_tracker.cpp
     library/catalogue/moved_files.cpp library/catalogue/next_version.cpp
-    library/catalogue/wanted_proofs.cpp
+    library/catalogue/wanted_proofs.cpp library/catalogue/merged_items.cpp
     library/changes/change_records.cpp library/changes/earlier_imports.cpp
     library/changes/earlier_relinks.cpp
     library/changes/import_index.cpp library/changes/inheritance.cpp
@@ -159,6 +159,7 @@ hearth_layer(machines FOLDER actors
     library/catalogue/library_scan.hpp library/catalogue/missing_places.hpp
     library/catalogue/move_tracker.hpp library/catalogue/moved_files.hpp
     library/catalogue/next_version.hpp library/catalogue/wanted_proofs.hpp
+    library/catalogue/merged_items.hpp
     library/changes/change_records.hpp library/changes/earlier_imports.hpp
     library/changes/earlier_relinks.hpp
     library/changes/import_index.hpp library/changes/inheritance.hpp

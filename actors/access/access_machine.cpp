@@ -421,6 +421,10 @@ Result<Grant> AccessMachine::holding(const GrantId& id, const AccessContext& con
   return if_holding(impl_->log().find(id), context);
 }
 
+const Grant* AccessMachine::find(const GrantId& id) const {
+  return impl_->log().find(id);
+}
+
 bool AccessMachine::is_link(const GrantId& id) const {
   const auto* grant = impl_->log().find(id);
   return grant != nullptr && grant->kind == GrantKind::link;

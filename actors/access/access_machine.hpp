@@ -93,6 +93,8 @@ class AccessMachine {
                                            Appends& appends);
   /// Returns the grant if it is valid now. Errors: `login_needed`, `item_gone`, `home_offline`.
   [[nodiscard]] Result<Grant> holding(const GrantId& id, const AccessContext& context) const;
+  /// Returns the grant even if it is not valid now, or null.
+  [[nodiscard]] const Grant* find(const GrantId& id) const;
   [[nodiscard]] bool is_link(const GrantId& id) const;
   [[nodiscard]] std::vector<Grant> links() const;
   [[nodiscard]] std::vector<std::string> persons() const;

@@ -46,6 +46,14 @@ std::optional<PublicKeys> HomeMachine::keys_of(const NodeId& client) const {
   return guest ? std::optional(guest->device.keys) : std::nullopt;
 }
 
+std::string HomeMachine::device_name(const AccessCaller& caller) const {
+  if (const auto* grant = access_.find(caller.grant)) {
+    return grant->name;
+  }
+  const auto* device = trust_.find(caller.device);
+  return device == nullptr ? "" : device->name;
+}
+
 /// What is shared with the account of `client`, if that is a guest's device.
 GivenFolders<FolderId> HomeMachine::folders_for(const NodeId& client, Instant now) const {
   const auto guest = trust_.find_guest(client);

@@ -161,6 +161,8 @@ class HomeMachine {
   [[nodiscard]] bool has_heard(Instant now) const;
   [[nodiscard]] bool is_trusted(const PublicKeys& keys, Instant now) const;
   [[nodiscard]] std::optional<PublicKeys> keys_of(const NodeId& client) const;
+  /// The name of the caller's login or app password, or else of their device in the account.
+  [[nodiscard]] std::string device_name(const AccessCaller& caller) const;
   [[nodiscard]] GivenFolders<FolderId> folders_for(const NodeId& client, Instant now) const;
   [[nodiscard]] Standing standing_of(const Grant& grant, Instant now) const;
   void repeat_revocations(HomeEffects& effects);

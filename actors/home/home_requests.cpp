@@ -6,6 +6,7 @@
 #include "actors/home/place_guard.hpp"
 #include "actors/home/playlist_links.hpp"
 #include "actors/home/served_caller.hpp"
+#include "actors/library/catalogue/merged_items.hpp"
 #include "actors/library/library_machine.hpp"
 #include "actors/library/links/linked_item.hpp"
 #include "actors/runtime/answer_header.hpp"
@@ -327,6 +328,9 @@ AccessContext HomeMachine::access_context(Instant now) const {
       library_->is_disk_full(),
       [this](const Grant& link, bool is_approved) { return library_->updated(link, is_approved); },
       [this](Grant& grant) {
+        for (auto& folder : grant.folders) {
+          folder = survivor_of(folder, library_->store());
+        }
         grant.lost = library_->lost_by(grant);
         grant.doubts = library_->doubts(grant, family_scopes());
       },
@@ -461,6 +465,8 @@ FoundStream HomeMachine::locate(const Result<AccessCaller>& caller, const Stream
     auto found = library_->find(request, scope);
     found.source.asker = id_hash(caller.value().personal_account().view());
     found.source.may_use_preview = caller.value().rights.is_household();
+    found.source.viewer =
+        viewer_of(caller.value(), device_name(caller.value()), scope, found.source);
     return guard_for(caller.value(), now).admit(request, std::move(found));
   }
   const auto link = access_.holding(id, access_context(now));
@@ -476,6 +482,7 @@ FoundStream HomeMachine::locate(const Result<AccessCaller>& caller, const Stream
   auto found = library_->find(unnarrowed, linked.value().scope_for(request.item),
                               linked.value().knows_cards(), linked.value().approved());
   found.source.asker = id_hash(id.view());
+  found.source.viewer = {.kind = StreamViewer::Kind::link, .share = link.value().name};
   return PlaceGuard{library_->store(), withheld_by(link.value())}.admit(request, std::move(found));
 }
 

@@ -2,6 +2,8 @@
 
 #include "actors/access/credentials.hpp"
 #include "actors/access/persons.hpp"
+#include "actors/library/names/legacy_text.hpp"
+#include "actors/library/names/text_folding.hpp"
 #include "messages/home/library_question.hpp"
 
 #include <algorithm>
@@ -58,6 +60,25 @@ bool is_for_guests(const LibraryQuestion& question) {
          std::holds_alternative<SearchItems>(question) ||
          std::holds_alternative<ShowItem>(question) ||
          std::holds_alternative<PersonalChange>(question);
+}
+
+StreamViewer viewer_of(const AccessCaller& caller, std::string device, const LibraryScope& scope,
+                       const StreamSource& source) {
+  using Kind = StreamViewer::Kind;
+  if (caller.is_home()) {
+    return {};
+  }
+  if (caller.rights.is_household()) {
+    return {caller.person.empty() ? Kind::owner : Kind::person, caller.person, std::move(device)};
+  }
+  StreamViewer viewer{Kind::friend_share};
+  for (const auto& place : scope.places()) {
+    if (LibraryScope({place}).contains(source.folder, source.path)) {
+      viewer.share =
+          display_name(split_path(place.path.empty() ? place.folder : place.path).second);
+    }
+  }
+  return viewer;
 }
 
 LibraryScope common_scope(const LibraryScope& one, const LibraryScope& other) {

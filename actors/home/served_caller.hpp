@@ -2,6 +2,7 @@
 
 #include "actors/access/access_machine.hpp"
 #include "actors/library/entries/library_caller.hpp"
+#include "actors/library/entries/stream_source.hpp"
 #include "messages/home/library_answer.hpp"
 
 namespace hearth::home {
@@ -21,6 +22,11 @@ namespace hearth::home {
 
 /// Whether a caller who is not the owner, such as a guest, may send `question` to the library.
 [[nodiscard]] bool is_for_guests(const LibraryQuestion& question);
+
+/// Describes `caller`, who streams `source` within `scope`. `device` is the name of their
+/// credential, or else of their device.
+[[nodiscard]] StreamViewer viewer_of(const AccessCaller& caller, std::string device,
+                                     const LibraryScope& scope, const StreamSource& source);
 
 [[nodiscard]] LibraryScope common_scope(const LibraryScope& one, const LibraryScope& other);
 

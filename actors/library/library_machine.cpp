@@ -1,5 +1,6 @@
 #include "actors/library/library_machine.hpp"
 
+#include "actors/library/catalogue/merged_items.hpp"
 #include "actors/library/links/link_proofs.hpp"
 #include "actors/library/names/stable_hash.hpp"
 #include "messages/base/invariant.hpp"
@@ -15,7 +16,8 @@ LibraryMachine::LibraryMachine(std::string home_name, std::vector<std::string> m
       log_(limits.snapshot_after),
       index_file_(std::move(limits.index)),
       catalogue_(std::move(media_folders)),
-      folders_(folder_key) {}
+      folders_(folder_key),
+      covered_(std::move(limits.covered)) {}
 
 Result<void> LibraryMachine::recover(const storage::LogReader& log) {
   const auto stamp = PersonalLog::stamp_in(log);
@@ -40,7 +42,13 @@ void LibraryMachine::set_id_salt(std::string salt) {
 }
 
 void LibraryMachine::start_scan(const LibraryEffects& effects) {
-  step_scan({}, effects, [this](ScanStep& step) { scan_.request(step); });
+  step_scan({}, effects, [this](ScanStep& step) {
+    for (const auto& [folder, place] : std::exchange(covered_, {})) {
+      merge_folder(folder, place, catalogue_, step.write);
+      folders_.restore(catalogue_);
+    }
+    scan_.request(step);
+  });
 }
 
 std::vector<ItemId> LibraryMachine::take(const ScanInput& input, WallTime now,

@@ -20,6 +20,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -161,6 +162,7 @@ class LibraryMachine {
   CatalogueMachine catalogue_;
   CatalogueIndex index_;
   FolderIds folders_;
+  std::map<std::string, LibraryPlace> covered_;  ///< Until the first scan has merged them.
   PersonalLibrary personal_;
   LibraryScan scan_;
   Arrivals arrivals_;

@@ -1,11 +1,14 @@
 #pragma once
 
 #include "actors/library/catalogue/scan_ports.hpp"
+#include "actors/library/entries/library_scope.hpp"
 #include "actors/library/lists/index_port.hpp"
 #include "messages/base/ids.hpp"
 #include "messages/home/item.hpp"
 
 #include <cstdint>
+#include <map>
+#include <string>
 
 namespace hearth::home {
 
@@ -13,6 +16,8 @@ struct LibraryLimits {
   /// The catalogue's log is trimmed each time that this many events have been appended.
   std::uint64_t snapshot_after = 20'000;
   IndexPort index = {};
+  /// The configured folders that are not scanned, each with its place in a media folder that is.
+  std::map<std::string, LibraryPlace> covered = {};
 };
 
 /// Reports a play, or the erasure of a person's data, to services such as scrobbling.

@@ -1,5 +1,6 @@
 #include "actors/library/catalogue/folder_ids.hpp"
 
+#include "actors/library/catalogue/merged_items.hpp"
 #include "messages/seal/folder_id.hpp"
 
 #include <utility>
@@ -28,17 +29,28 @@ void FolderIds::apply(const CatalogueEvent& event) {
 
 void FolderIds::restore(const CatalogueMachine& machine) {
   places_.clear();
+  survivors_.clear();
   const auto& store = machine.store();
+  std::multimap<std::uint64_t, ItemId> merged;
+  for (const auto& [id, gone] : store.gone()) {
+    if (gone.trace.content == 0 && is_merged(gone)) {
+      merged.emplace(gone.trace.key, id);
+    }
+  }
   for (const auto slot : store.slots()) {
     if (const auto& entry = store.at(slot);
         entry.is_folder() && entry.collection == Collection::folder) {
       places_.emplace(id_of(entry.id), LibraryPlace{store.text(entry.folder), store.path(slot)});
+      for (auto [at, end] = merged.equal_range(merged_key(entry.id)); at != end; ++at) {
+        survivors_.emplace(id_of(at->second), id_of(entry.id));
+      }
     }
   }
 }
 
 const LibraryPlace* FolderIds::find(const FolderId& folder) const {
-  const auto found = places_.find(folder);
+  const auto survivor = survivors_.find(folder);
+  const auto found = places_.find(survivor == survivors_.end() ? folder : survivor->second);
   return found == places_.end() ? nullptr : &found->second;
 }
 

@@ -32,6 +32,7 @@ class FolderIds {
 
   seal::SecretKey key_;
   std::map<FolderId, LibraryPlace> places_;
+  std::map<FolderId, FolderId> survivors_;  ///< Of merged folders. Only `restore` finds them.
 };
 
 }  // namespace hearth::home

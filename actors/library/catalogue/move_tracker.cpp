@@ -1,5 +1,6 @@
 #include "actors/library/catalogue/move_tracker.hpp"
 
+#include "actors/library/catalogue/merged_items.hpp"
 #include "actors/library/entries/item_id.hpp"
 #include "actors/library/names/stable_hash.hpp"
 #include "actors/library/names/text_folding.hpp"
@@ -237,7 +238,9 @@ void MoveTracker::match_gone(const ItemTrace& trace, bool place_suffices,
     std::vector<GoneItem> items;
     items.reserve(store.gone().size());
     for (const auto& [id, item] : store.gone()) {
-      items.push_back(item);
+      if (!is_merged(item)) {  // Its id must not pass to a later copy.
+        items.push_back(item);
+      }
     }
     std::ranges::stable_sort(items, {}, &GoneItem::added_at_ms);
     gone_.emplace(std::move(items));

@@ -9,6 +9,17 @@
 
 namespace hearth::home {
 
+/// StreamViewer is what a home's owner may know of whoever asks for a song or a film.
+struct StreamViewer {
+  /// `local` has no credential of its own: it is the home's API token, or a device on DLNA.
+  enum class Kind : std::uint8_t { local, owner, person, friend_share, link };
+  Kind kind = Kind::local;
+  std::string person = {};  ///< The name of a family member.
+  std::string device = {};  ///< The name of a household's device, login or app password.
+  std::string share = {};   ///< The name of a link, or of a friend's folder unless they have all.
+  friend auto operator<=>(const StreamViewer&, const StreamViewer&) = default;
+};
+
 /// The file behind a stream, with its size, mtime and inode as last scanned to detect changes.
 struct StreamSource {
   std::string folder;
@@ -29,6 +40,7 @@ struct StreamSource {
   std::uint64_t asker = 0;
   /// Only the household may get a tile from a preview, which can show what an edit has covered.
   bool may_use_preview = false;
+  StreamViewer viewer = {};
 };
 
 struct FoundStream {

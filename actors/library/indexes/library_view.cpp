@@ -1,5 +1,6 @@
 #include "actors/library/indexes/library_view.hpp"
 
+#include "actors/library/catalogue/merged_items.hpp"
 #include "actors/library/entries/kept_pictures.hpp"
 
 #include <algorithm>
@@ -130,7 +131,7 @@ LibraryView LibraryView::within(const std::vector<ItemId>& folders) const {
   }
   std::vector<LibraryPlace> places;
   for (const auto& id : folders) {
-    const auto slot = store().find(id);
+    const auto slot = store().find(survivor_of(id, store()));
     if (slot != no_slot && store().at(slot).is_folder() && store().is_in(scope_, slot)) {
       places.push_back({store().text(store().at(slot).folder), store().path(slot)});
     }

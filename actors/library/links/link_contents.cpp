@@ -1,5 +1,6 @@
 #include "actors/library/links/link_contents.hpp"
 
+#include "actors/library/catalogue/merged_items.hpp"
 #include "actors/library/entries/film_files.hpp"
 #include "actors/library/links/link_offers.hpp"
 #include "actors/library/lists/series_progress.hpp"
@@ -407,6 +408,7 @@ Grant LinkUpdates::edited(Grant link, const std::vector<ItemId>& before) const {
 
 Grant LinkUpdates::followed(Grant link, Arrivals* arrivals) const {
   const auto& store = items.store();
+  link.item = survivor_of(link.item, store);
   link = with_known_reach(std::move(link), items);
   // The share link stores the revisions of its owner's data up to which the owner has approved it.
   // Restoring a backup lowers the revisions, so without this cap later changes would seem approved.
