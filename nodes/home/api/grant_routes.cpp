@@ -425,7 +425,7 @@ void ask_for_holder(media::MediaSource& library, const NodeId& home, const Grant
           http::problem(409, "https_off",
                         "the home has no public address yet: run `hearth https on` at the home, "
                         "and wait until `hearth https status` says that it is ready, or start "
-                        "the home with --lan auto for phones in its own network"));
+                        "the home with home.lan=auto for phones in its own network"));
     } else if (const auto named = check_holder(exchange->request(), listed.value().grants)) {
       ask_for_grants(library, home, writer, exchange);
     } else {
@@ -447,10 +447,10 @@ void add_grant_routes(http::Router& router, const ApiContext& context,
       const auto& request = exchange->request();
       auto lan_url = context.lan_url ? context.lan_url() : "";
       if (question.in_lan && lan_url.empty()) {
-        exchange->respond(
-            http::problem(409, "lan_off",
-                          "the home has no address in its own network: start it with --lan auto, "
-                          "check that it is connected, and ask it rather than a gateway"));
+        exchange->respond(http::problem(
+            409, "lan_off",
+            "the home has no address in its own network: start it with home.lan=auto, "
+            "check that it is connected, and ask it rather than a gateway"));
         return {};
       }
       // The caller knows best under which name its network reaches the home. But these URLs are

@@ -24,7 +24,7 @@ std::pair<std::string_view, std::string_view> words_for(client::PathReason reaso
     case turned_off:
       return {"turned_off",
               "Direct paths are turned off at the home. Its owner can turn them on with "
-              "--direct lan."};
+              "home.direct=lan."};
     case turned_off_here:
       return {"turned_off_here",
               "Direct paths are turned off on this device. Start the gateway with --direct on."};
@@ -33,7 +33,7 @@ std::pair<std::string_view, std::string_view> words_for(client::PathReason reaso
     case not_allowed:
       return {"not_allowed",
               "The home is on another network, and direct paths over the internet are not "
-              "allowed. Its owner can allow them with --direct internet."};
+              "allowed. Its owner can allow them with home.direct=internet."};
     case searching: return {"searching", "The home is still asking its router for a port."};
     case no_router:
       return {"no_router",

@@ -52,12 +52,12 @@ std::string backup_problem(const Error& error) {
   auto cause = error.detail;
   std::ranges::replace(cause, ':', ',');  // A problem reads "cause: remedy".
   const auto* remedy =
-      error.code == ErrorCode::not_found
-          ? "connect its disk, make that folder again, or choose another one with --backup-folder"
+      error.code == ErrorCode::not_found ? "connect its disk, make that folder again, or choose "
+                                           "another one with home.backup_folder"
       : error.code == ErrorCode::message_malformed
           ? "check the disk, then stop the home and run `hearth doctor`"
           : "see that the backup folder has room and may be written, or choose another one with "
-            "--backup-folder";
+            "home.backup_folder";
   return fmt::format("the daily backup has failed ({}): {}", cause, remedy);
 }
 

@@ -326,7 +326,7 @@ class Restoration {
     if (text_of("dlna").starts_with("on ")) {
       told_.emplace_back(
           "DLNA shows the library, or the folders that you chose, to every device in the approved "
-          "networks. Its switch in Settings, or --dlna off, ends that.");
+          "networks. Its switch in Settings, or home.dlna=off, ends that.");
     }
     if (!text_of("media_roots").empty()) {
       told_.emplace_back(
@@ -349,7 +349,7 @@ class Restoration {
       files.erase(chosen);
       told_.emplace_back(
           "Its backup folder is not here, so backups go to its data folder until you start it with "
-          "--backup-folder.");
+          "home.backup_folder.");
     }
     if (const auto joined = files.find(cli::joined_file); joined != files.end()) {
       const auto prefix_of = [](const fs::path& data) {

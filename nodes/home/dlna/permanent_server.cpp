@@ -114,7 +114,7 @@ std::string PermanentServer::problem() const {
   return interface() == "auto"
              ? "TVs cannot find the home, because its computer is in no local network: connect it"
              : "TVs cannot find the home, because the interface " + interface() +
-                   " is not connected: connect it, or name another one with --dlna";
+                   " is not connected: connect it, or name another one with home.dlna";
 }
 
 Result<void> PermanentServer::open() {

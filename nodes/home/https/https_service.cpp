@@ -80,7 +80,7 @@ Result<void> HttpsService::start(http::Handler site) {
   }
   if (listen_error_) {
     return Error{listen_error_->code,
-                 listen_error_->detail + "; choose another address with --public-listen"};
+                 listen_error_->detail + "; choose another address with home.public_listen"};
   }
   return {};
 }

@@ -176,12 +176,13 @@ void LanFront::follow_interfaces() {
   }
   const auto offered = addresses_for_phones();
   if (problem.empty() && choice_.is_on() && offered.empty() && !missing_.empty()) {
-    problem = fmt::format("the interface {} has no address: connect it, or name another with --lan",
-                          missing_.front());
+    problem =
+        fmt::format("the interface {} has no address: connect it, or name another with home.lan",
+                    missing_.front());
   } else if (problem.empty() && choice_.is_on() && offered.empty()) {
     problem =
         "this machine is in no local network with IPv4: connect it, or name the interface "
-        "with --lan";
+        "with home.lan";
   }
   if (std::exchange(problem_, problem) != problem && !problem.empty()) {
     logs::warning("lan.waiting", problem);
@@ -338,10 +339,11 @@ std::optional<http::Refusal> LanFront::admit(const ServedAddress& at, http::Requ
             request.peer)};
   }
   if (!is_neighbour && !is_in_vpn && !is_behind_port) {
-    return http::Refusal{403, "network_not_served",
-                         "This home serves only its own network. For a VPN, add its interface, as "
-                         "in --lan auto,tailscale0. If the home runs in a container, give it the "
-                         "computer's address with --lan-host."};
+    return http::Refusal{
+        403, "network_not_served",
+        "This home serves only its own network. For a VPN, add its interface, as "
+        "in home.lan=auto,tailscale0. If the home runs in a container, give it the "
+        "computer's address with home.lan_host."};
   }
   // A container cannot see its host's VPN, so behind a published port only the address tells.
   request.is_vpn = is_in_vpn || (!is_neighbour && is_tailscale_address(*address));
@@ -351,7 +353,7 @@ std::optional<http::Refusal> LanFront::admit(const ServedAddress& at, http::Requ
       host != choice_.host.substr(0, choice_.host.rfind(':'))) {
     return http::Refusal{421, "host_not_served",
                          "This host is not served here. Use the home's IP address, or start the "
-                         "home with this name as --lan-host."};
+                         "home with this name as home.lan_host."};
   }
   return std::nullopt;
 }

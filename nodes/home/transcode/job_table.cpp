@@ -322,7 +322,8 @@ void JobTable::release_header_later(Entries::iterator entry) {
 
 void JobTable::refuse(Entries::iterator entry) {
   const auto reason = fmt::format(
-      "the home is at its limit of {} transcoding jobs: stop a stream, or raise --transcode-jobs",
+      "the home is at its limit of {} transcoding jobs: stop a stream, or raise "
+      "home.transcode_jobs",
       options_.jobs_max);
   logs::info("transcode.refused", reason);
   entry->second.job->fail({ErrorCode::overloaded, reason});
