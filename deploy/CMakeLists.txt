@@ -43,6 +43,7 @@ install(FILES library/hearth-home-config.cmake
 install(FILES "${PROJECT_SOURCE_DIR}/nodes/home/embed/hearth/home.h" DESTINATION include/hearth
   COMPONENT libhearth-home-dev)
 install(FILES "${PROJECT_SOURCE_DIR}/nodes/home/embed/examples/embed.c"
+  "${PROJECT_SOURCE_DIR}/nodes/home/embed/examples/host.py"
   DESTINATION share/doc/hearth/examples COMPONENT libhearth-home-dev)
 
 install(FILES systemd/sysctl.conf DESTINATION lib/sysctl.d RENAME 30-hearth.conf

@@ -13,7 +13,8 @@ hearth_layer(storage_rocks FOLDER storage
     rocks_acked_mark.cpp rocks_batch.cpp rocks_event_log.cpp rocks_frozen_rows.cpp
     rocks_staged.cpp rocks_start.cpp rocks_status.cpp rocks_store.cpp
     rocks_checkpoint.cpp rocks_threads.cpp rocks_continuity.cpp rocks_log_builder.cpp
-  HEADERS rocks_event_log.hpp rocks_log_builder.hpp
+    rocks_statics.cpp
+  HEADERS rocks_event_log.hpp rocks_log_builder.hpp rocks_statics.hpp
   INTERNAL
     rocks_acked_mark.hpp rocks_batch.hpp rocks_checkpoint.hpp rocks_frozen_rows.hpp
     rocks_staged.hpp rocks_start.hpp rocks_continuity.hpp

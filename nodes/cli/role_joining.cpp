@@ -11,6 +11,7 @@
 #include "nodes/common/support/program/exit_code.hpp"
 #include "nodes/common/support/text/json_text.hpp"
 #include "nodes/common/support/text/terminal.hpp"
+#include "nodes/home/backup/rejoin.hpp"
 #include "nodes/home/roles/home_folder.hpp"
 #include "nodes/home/roles/home_join.hpp"
 #include "nodes/home/setup/held_input.hpp"
@@ -173,6 +174,43 @@ Result<void> make_keys(const std::string& role, JoiningNode& node) {
   return {};
 }
 
+/// A home that was revoked while it was off has not heard of it, so the directories are asked. A
+/// script may give --join at every start: that waits only briefly, and keeps keys that are merely
+/// unknown, as they are to a directory that was restored from an old export.
+bool needs_new_keys(const JoiningNode& node) {
+  constexpr Millis timeout{3000};
+  const auto& data = node.options.data;
+  if (!is_there(data / joined_file) || is_in_use(data)) {
+    return false;
+  }
+  auto answer = ErrorCode::unreachable;
+  if (const auto nodes = account::load_cluster_nodes({data, {}, {}})) {
+    const auto& home = node.device;
+    const auto offered =
+        DirectorySession(home.identity, Role::home, nodes.value())
+            .ask<directory::PairingOffered>(
+                directory::OfferPairing{{home.identity.keys, home.kind, home.name}}, timeout);
+    answer = offered ? ErrorCode::none : offered.error().code;
+  }
+  return answer == ErrorCode::not_allowed || answer == ErrorCode::account_closed ||
+         (answer != ErrorCode::device_exists && backup::is_revoked(data));
+}
+
+Result<void> join_again(JoiningNode node, const JoinFlags& flags, const Invitation& invitation,
+                        const std::string& remembered) {
+  const auto folder = node.options.data / backup::rejoin_folder;
+  write_stderr("This home was revoked, or its account was deleted, so it joins anew.\n");
+  HEARTH_TRY_VALUE(keys, backup::begin_rejoin(node.options.data));
+  node.device.identity = keys;
+  node.options.cluster = folder / "cluster.toml";
+  node.options.node_list = folder / "node_list";
+  HEARTH_TRY(join_home({folder, invitation, true, remembered,
+                        [&] { return enter_account(node, flags, invitation); }}));
+  HEARTH_TRY(backup::finish_rejoin(node.options.data));
+  write_stderr(fmt::format("The home has joined again: {}.\n", backup::rejoin_effects));
+  return {};
+}
+
 Result<void> join_by_invitation(const std::string& role, const Settings& settings,
                                 const JoinFlags& flags, JoiningNode& node) {
   for (const auto* key : {"node.cluster", "node.node_list"}) {
@@ -186,6 +224,9 @@ Result<void> join_by_invitation(const std::string& role, const Settings& setting
   HEARTH_TRY_VALUE(invitation, read_invitation(*flags.invitation));
   HEARTH_TRY_VALUE(remembered, remembered_flags(settings, node));
   HEARTH_TRY(make_keys(role, node));
+  if (role == "home" && needs_new_keys(node)) {
+    return join_again(node, flags, invitation, remembered);
+  }
   node.options.cluster = data / "cluster.toml";
   node.options.node_list = data / "node_list";
   const auto enter = [&] {

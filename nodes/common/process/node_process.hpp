@@ -36,7 +36,6 @@ struct ServeHooks {
   std::string url = {};  ///< Of an API that the user's commands may open with `token`.
   std::string token = {};
   std::function<void()> announced = {};  ///< Commands can find the node now.
-  std::function<void(const HealthCheck&)> health_changed = {};
 };
 
 class NodeProcess final {

@@ -5,6 +5,7 @@
 #include "messages/home/views.hpp"
 #include "nodes/common/http/problem.hpp"
 #include "nodes/common/http/uri.hpp"
+#include "nodes/common/support/text/json_text.hpp"
 #include "nodes/home/api/digest_route.hpp"
 #include "nodes/home/api/embedded_files.hpp"
 #include "nodes/home/api/history_route.hpp"
@@ -93,10 +94,23 @@ void show_item(const ApiContext& context, const ExchangePtr& exchange, const Pat
     exchange->respond(http::problem_of(follows_heirs.error()));
     return;
   }
-  const auto show = [urls = urls_for(context, exchange->request(), home.value())](
-                        const home::Item& found) { return ok(item_json(found, urls)); };
-  context.library.show(home.value(), item.value(), answering<home::Item>(exchange, show),
-                       follows_heirs.value());
+  const auto show = [exchange, find_path = context.find_path,
+                     urls = urls_for(context, exchange->request(), home.value())](
+                        const Result<home::Item>& found) {
+    if (!found || !find_path || found.value().kind == home::ItemKind::container) {
+      exchange->respond(found ? ok(item_json(found.value(), urls))
+                              : http::problem_of(found.error()));
+      return;
+    }
+    find_path(found.value().id,
+              [exchange, json = item_json(found.value(), urls)](const std::string& path) mutable {
+                if (!path.empty()) {
+                  json["path"] = path_text(Bytes(path.begin(), path.end()));
+                }
+                exchange->respond(ok(json));
+              });
+  };
+  context.library.show(home.value(), item.value(), show, follows_heirs.value());
 }
 
 http::RouteHandler view_route(const ApiContext& context, home::View view) {

@@ -18,6 +18,9 @@ struct RemotePlay {
   std::function<bool(const home::Grant& login)> may_use_lan;
 };
 
+/// Tells the absolute path of an item's file, or "" if it has none.
+using FindPath = std::function<void(const ItemId&, std::function<void(const std::string&)>)>;
+
 /// What the routes need. All of it outlives the router.
 struct ApiContext {
   media::MediaSource& library;
@@ -30,6 +33,7 @@ struct ApiContext {
   std::function<std::string()> lan_url = {};
   const RemotePlay* remote_play = nullptr;  ///< Null at a gateway.
   home::GrantId login = {};                 ///< That `library` is bound to, if any.
+  FindPath find_path = {};                  ///< Only for a home's own token.
 };
 
 struct MediaUrls;

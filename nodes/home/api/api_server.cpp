@@ -68,6 +68,7 @@ class ApiServer::Impl {
     server_ = std::move(server.value());
     access_.emplace(options_.token, options_.capability_secret, server_->port());
     ApiContext context{library_, capabilities_, wall_now, {}, options_.lan_url};
+    context.find_path = options_.find_path;
     add_api_routes(router_, context);
     if (options_.account) {
       add_account_routes(router_, {account_.emplace(loop_), *options_.account, wall_now,

@@ -4,6 +4,7 @@
 #include "nodes/common/http/router.hpp"
 #include "nodes/common/http/server.hpp"
 #include "nodes/home/api/account_port.hpp"
+#include "nodes/home/api/api.hpp"
 #include "nodes/home/auth/capability.hpp"
 #include "nodes/home/media/media_source.hpp"
 
@@ -15,8 +16,6 @@
 #include <vector>
 
 namespace hearth::gateway {
-
-struct RemotePlay;
 
 /// The ids of the longest playlist fit into one request.
 inline constexpr std::size_t api_body_bytes_max = 512U << 10U;
@@ -41,6 +40,7 @@ struct ApiOptions {
   /// Is offered each request at the public and LAN addresses, and returns whether it answers it.
   std::function<bool(const http::ExchangePtr&)> handle_tv_app = {};
   NodeId home = {};  ///< Tells the home's own logins at the LAN address from those of another.
+  FindPath find_path = {};
 };
 
 /// Whom a home's address in its own network serves.

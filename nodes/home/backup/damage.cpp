@@ -6,6 +6,7 @@
 #include "nodes/common/support/files/files.hpp"
 #include "nodes/home/backup/backup_folder.hpp"
 #include "nodes/home/backup/folder_mark.hpp"
+#include "nodes/home/backup/rejoin.hpp"
 #include "nodes/home/backup/replacement.hpp"
 #include "nodes/home/backup/restore_plan.hpp"
 
@@ -92,8 +93,16 @@ Result<void> prepare_start(const fs::path& data) {
     HEARTH_TRY(lock);
     HEARTH_TRY(finish_replacement(data));
   }
+  if (is_rejoin_pending(data)) {
+    HEARTH_TRY(finish_rejoin(data));
+  }
   if (is_there(data / "mark") && !is_there(data / "identity")) {
-    return Error{ErrorCode::not_found, "the home in " + data.string() + " has lost its keys"};
+    // `with_damage_remedy` has the remedy for a folder that is still that of a home.
+    const auto* remedy = is_there(data / "media_folders")
+                             ? ""
+                             : ": restore a backup, or remove that folder to set up a new home";
+    return Error{ErrorCode::not_found,
+                 "the home in " + data.string() + " has lost its keys" + remedy};
   }
   if (is_choice_damaged(data / "media_folders")) {
     return Error{ErrorCode::message_malformed, "the home cannot tell which media folders it has"};

@@ -23,9 +23,9 @@ namespace {
 namespace fs = std::filesystem;
 
 bool is_disposable(std::string_view part, bool is_at_top) {
-  constexpr std::array<std::string_view, 12> at_top{"log",       "cache", "backups", "mark",
-                                                    "copied",    "admin", "api",     "space_probe",
-                                                    "restoring", "role",  "outside", "tv_apps"};
+  constexpr std::array<std::string_view, 13> at_top{
+      "log",         "cache",     "backups", "mark",    "copied",  "admin",    "api",
+      "space_probe", "restoring", "role",    "outside", "tv_apps", "rejoining"};
   // "outside" has people's keys for other services, and answers that may not be kept for long.
   // A recovery key waits in the folder only until its owner has stored it elsewhere.
   return part == "lock" || part.ends_with(".new") || part.ends_with(backup_suffix) ||

@@ -20,17 +20,6 @@ namespace fs = std::filesystem;
 constexpr const char* uncommitted_folder = "restoring.new";
 constexpr const char* committed_folder = "restoring";
 
-Result<void> move_durably(const fs::path& from, const fs::path& to) {
-  if (auto made = make_folder(to.parent_path()); !made) {
-    return made;
-  }
-  if (std::rename(from.c_str(), to.c_str()) != 0 || !sync_folder_names(to.parent_path()) ||
-      !sync_folder_names(from.parent_path())) {
-    return file_error(errno, from, "cannot move");
-  }
-  return {};
-}
-
 Result<void> set_aside(const fs::path& data, const fs::path& work) {
   const auto bytes = read_file(work / "names", 2 * home_file_bytes_max);
   if (!bytes) {
@@ -64,6 +53,17 @@ Result<void> move_contents(const fs::path& from, const fs::path& to) {
 }
 
 }  // namespace
+
+Result<void> move_durably(const fs::path& from, const fs::path& to) {
+  if (auto made = make_folder(to.parent_path()); !made) {
+    return made;
+  }
+  if (std::rename(from.c_str(), to.c_str()) != 0 || !sync_folder_names(to.parent_path()) ||
+      !sync_folder_names(from.parent_path())) {
+    return file_error(errno, from, "cannot move");
+  }
+  return {};
+}
 
 Result<fs::path> begin_replacement(const fs::path& data) {
   abandon_replacement(data);

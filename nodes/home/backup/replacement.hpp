@@ -11,6 +11,10 @@
 
 namespace hearth::backup {
 
+/// Renames `from` to `to`, whose folder is made if need be, and syncs both folders.
+[[nodiscard]] Result<void> move_durably(const std::filesystem::path& from,
+                                        const std::filesystem::path& to);
+
 /// Returns an empty folder for the new files. Errors, here and below: those of writing.
 [[nodiscard]] Result<std::filesystem::path> begin_replacement(const std::filesystem::path& data);
 

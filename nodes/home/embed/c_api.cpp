@@ -4,6 +4,7 @@
 #include "nodes/common/support/program/version.hpp"
 #include "nodes/home/embed/embedded_home.hpp"
 #include "nodes/home/embed/host_boundary.hpp"
+#include "nodes/home/embed/process_exit.hpp"
 
 #include <algorithm>
 #include <array>
@@ -48,9 +49,14 @@ int guarded(const char* function, std::initializer_list<const void*> required,
   int code = HEARTH_OK;
   try {
     const bool has_null = std::find(required.begin(), required.end(), nullptr) != required.end();
-    const auto outcome =
-        has_null ? Error{ErrorCode::value_invalid, std::string(function) + ": an argument is NULL"}
-                 : embed::catching(work);
+    Result<void> outcome;
+    if (has_null) {
+      outcome = Error{ErrorCode::value_invalid, std::string(function) + ": an argument is NULL"};
+    } else if (embed::has_inherited_homes()) {
+      outcome = embed::wrong_state("this process was forked while its parent had a home");
+    } else {
+      outcome = embed::catching(work);
+    }
     if (!outcome) {
       set_last_error(embed::public_message(outcome.error()));
       code = embed::public_code(outcome.error().code);
@@ -144,13 +150,19 @@ int hearth_home_create(const char* data_dir, hearth_home** home) {
     if (made->events().descriptor() < 0) {
       return embed::no_resources("no file descriptor is free: close some, or raise RLIMIT_NOFILE");
     }
+    HEARTH_TRY(embed::close_at_exit(*made));
     *home = made.release();
     return {};
   });
 }
 
 void hearth_home_destroy(hearth_home* home) {
+  if (home == nullptr) {
+    return;
+  }
   guarded(__func__, {}, [home] {
+    home->close();  // First, so that an `exit` on another thread waits for that.
+    embed::forget_at_exit(*home);
     delete home;
     return Result<void>();
   });
@@ -213,6 +225,6 @@ void hearth_event_free(hearth_event* event) {
 }
 
 int hearth_home_event_fd(hearth_home* home) {
-  return home != nullptr ? home->events().descriptor()
-                         : guarded(__func__, {home}, [] { return Result<void>(); });
+  const int checked = guarded(__func__, {home}, [] { return Result<void>(); });
+  return checked == HEARTH_OK && home != nullptr ? home->events().descriptor() : checked;
 }

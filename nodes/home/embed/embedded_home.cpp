@@ -2,8 +2,15 @@
 
 #include "actors/library/entries/item_id.hpp"
 #include "messages/base/result.hpp"
+#include "nodes/common/settings/node_settings.hpp"
+#include "nodes/common/support/files/data_folder.hpp"
 #include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/files/folder_anchor.hpp"
+#include "nodes/common/support/monitoring/log_file.hpp"
+#include "nodes/common/support/monitoring/logging.hpp"
+#include "nodes/common/support/program/version.hpp"
 #include "nodes/home/backup/damage.hpp"
+#include "nodes/home/backup/rejoin.hpp"
 #include "nodes/home/embed/host_boundary.hpp"
 #include "nodes/home/roles/home_account.hpp"
 #include "nodes/home/roles/home_folder.hpp"
@@ -19,6 +26,17 @@ namespace fs = std::filesystem;
 
 Event failure_event(hearth_event_type type, const Error& error) {
   return {type, public_message(error), {}, {}, public_code(error.code)};
+}
+
+hearth_membership stored_membership(bool has_joined, const fs::path& data) {
+  if (!has_joined) {
+    return HEARTH_MEMBERSHIP_STANDALONE;
+  }
+  return backup::is_revoked(data) ? HEARTH_MEMBERSHIP_REVOKED : HEARTH_MEMBERSHIP_JOINED;
+}
+
+Event changed_event(const std::string& route) {
+  return {HEARTH_EVENT_CHANGED, "fetch " + route + " again", route};
 }
 
 Event library_event(const home::LibraryNotice& notice) {
@@ -44,10 +62,23 @@ EmbeddedHome::EmbeddedHome(fs::path data)
   read_membership();
 }
 
-EmbeddedHome::~EmbeddedHome() {
+void EmbeddedHome::close() {
   const std::lock_guard control(control_);
+  is_closed_ = true;
   join_ = {};
   thread_.reset();
+  const std::lock_guard lock(status_mutex_);
+  status_.state = HEARTH_STATE_STOPPED;
+}
+
+/// A host that restarts whatever fails must not get a new, empty home in place of one whose folder
+/// has vanished. After `stop`, that is what it asks for.
+Result<void> EmbeddedHome::check_usable() const {
+  if (is_closed_) {
+    return wrong_state("the process is exiting");
+  }
+  const bool is_gone = status().state != HEARTH_STATE_STOPPED && !is_there(data_ / "identity");
+  return is_gone ? folder_is_gone(data_) : Result<void>();
 }
 
 Status EmbeddedHome::status() const {
@@ -61,9 +92,9 @@ Status EmbeddedHome::status() const {
 
 void EmbeddedHome::read_membership() {
   if (status().membership != HEARTH_MEMBERSHIP_JOINING) {
-    const bool is_standalone = options_.is_standalone();
+    const auto membership = stored_membership(!options_.is_standalone(), data_);
     const std::lock_guard lock(status_mutex_);
-    status_.membership = is_standalone ? HEARTH_MEMBERSHIP_STANDALONE : HEARTH_MEMBERSHIP_JOINED;
+    status_.membership = membership;
   }
 }
 
@@ -94,7 +125,7 @@ Result<void> EmbeddedHome::add_folder(const fs::path& folder) {
     return {};
   }
   folders.push_back(checked.value());
-  return set_folders(std::move(folders));
+  return set_folders(std::move(folders), /*waits_for_start=*/!has_started_or_removed_);
 }
 
 Result<void> EmbeddedHome::remove_folder(const fs::path& folder) {
@@ -104,13 +135,37 @@ Result<void> EmbeddedHome::remove_folder(const fs::path& folder) {
   if (!absolute || std::erase(folders, fs::path(home::media_folder_named(absolute.value()))) == 0) {
     return Error{ErrorCode::not_found, "not a media folder of this home: " + folder.string()};
   }
+  const auto owners = owners_folders_;
   std::erase(owners_folders_, fs::path(home::media_folder_named(absolute.value())));
-  return set_folders(std::move(folders));
+  auto done = set_folders(std::move(folders));
+  if (!done) {
+    owners_folders_ = owners;
+  }
+  has_started_or_removed_ = has_started_or_removed_ || done;
+  return done;
 }
 
-Result<void> EmbeddedHome::set_folders(std::vector<fs::path> folders) {
-  if (auto applied = thread_ ? thread_->set_media(folders) : Result<void>(); !applied) {
-    return applied;
+/// Without a home in the data folder, there is no list that could come back.
+Result<void> EmbeddedHome::store_folders(std::vector<fs::path> folders) const {
+  if (!is_there(data_ / "identity")) {
+    return {};
+  }
+  for (const auto& folder : owners_folders_) {  // The next start decides about these.
+    if (std::ranges::count(folders, folder) == 0) {
+      folders.push_back(folder);
+    }
+  }
+  const auto lock = DataFolder::open_existing(data_, "home");
+  HEARTH_TRY(lock);
+  return cli::save_served_folders(data_, folders);
+}
+
+Result<void> EmbeddedHome::set_folders(std::vector<fs::path> folders, bool waits_for_start) {
+  HEARTH_TRY(check_usable());
+  if (const auto applied = thread_ ? thread_->set_media(folders) : std::nullopt) {
+    HEARTH_TRY(*applied);
+  } else if (!waits_for_start) {
+    HEARTH_TRY(run_masked([&] { return store_folders(folders); }));
   }
   has_inherited_folders_ = false;
   const std::lock_guard lock(status_mutex_);
@@ -133,15 +188,24 @@ Result<void> EmbeddedHome::start() {
                                                 : launch();
 }
 
+Result<void> EmbeddedHome::prepare_folder() {
+  if (const auto done = backup::prepare_start(data_); !done) {
+    return backup::with_damage_remedy(done.error(), data_);
+  }
+  log_file_.reset();
+  if (const auto& file = options_.log_file(); !file.empty()) {
+    HEARTH_TRY(make_folder(data_));  // The log may be in it.
+    HEARTH_TRY_VALUE(opened, logs::open_log_file(file));
+    log_file_ = std::move(opened);
+    logs::info("home.starting", "the embedded home starts", {{"version", cli::version}});
+  }
+  return {};
+}
+
 Result<void> EmbeddedHome::launch() {
   thread_.reset();
-  auto prepared = run_masked([this] {
-    const auto done = backup::prepare_start(data_);
-    return done ? done : backup::with_damage_remedy(done.error(), data_);
-  });
-  if (!prepared) {
-    return prepared;
-  }
+  HEARTH_TRY(check_usable());
+  HEARTH_TRY(run_masked([this] { return prepare_folder(); }));
   read_membership();
   auto resolved = options_.resolve();
   if (!resolved) {
@@ -181,6 +245,7 @@ Result<void> EmbeddedHome::launch() {
                   [this](const Error& error) { on_failure(error); });
   auto started = thread_->started();
   has_inherited_folders_ = has_inherited_folders_ && !started;
+  has_started_or_removed_ = has_started_or_removed_ || started;
   if (!started) {
     thread_.reset();
   }
@@ -194,6 +259,7 @@ Result<void> EmbeddedHome::stop() {
   }
   join_ = {};
   thread_.reset();
+  log_file_.reset();
   const std::lock_guard lock(status_mutex_);
   status_.state = HEARTH_STATE_STOPPED;
   events_.push({HEARTH_EVENT_STOPPED, "the home has stopped"});
@@ -226,8 +292,23 @@ cli::HomeObserver EmbeddedHome::observer() {
     const std::lock_guard lock(status_mutex_);
     status_.folders = folders;
   };
-  told.warning = [this](const std::string& text) { report({HEARTH_EVENT_WARNING, text}); };
-  told.library = [this](const home::LibraryNotice& notice) { report(library_event(notice)); };
+  told.revoked = [this] {
+    const auto membership = stored_membership(true, data_);
+    const std::lock_guard lock(status_mutex_);
+    if (status_.membership != HEARTH_MEMBERSHIP_JOINING) {
+      status_.membership = membership;
+    }
+  };
+  told.warning = [this](const std::string& check, const std::string& text) {
+    report({HEARTH_EVENT_WARNING, text, check});
+  };
+  told.changed = [this](const std::string& route) { report(changed_event(route)); };
+  told.library = [this](const home::LibraryNotice& notice) {
+    report(library_event(notice));
+    if (!notice.folder.path.empty()) {
+      report(changed_event(cli::health_route));
+    }
+  };
   return told;
 }
 
@@ -248,6 +329,7 @@ void EmbeddedHome::release_events() {
 }
 
 void EmbeddedHome::on_failure(const Error& error) {
+  logs::error("home.failed", error.detail);
   const std::lock_guard lock(status_mutex_);
   status_.state = HEARTH_STATE_FAILED;
   events_.push(failure_event(HEARTH_EVENT_ERROR, error));
@@ -256,9 +338,11 @@ void EmbeddedHome::on_failure(const Error& error) {
 Result<void> EmbeddedHome::join(const std::string& invitation,
                                 const std::optional<std::string>& new_account) {
   const std::lock_guard control(control_);
+  HEARTH_TRY(check_usable());
   read_membership();
   const auto before = status();
-  if (before.membership != HEARTH_MEMBERSHIP_STANDALONE) {
+  const bool is_revoked = before.membership == HEARTH_MEMBERSHIP_REVOKED;
+  if (before.membership != HEARTH_MEMBERSHIP_STANDALONE && !is_revoked) {
     return wrong_state(before.membership == HEARTH_MEMBERSHIP_JOINING
                            ? "the home is already joining: wait for the result, or cancel that"
                            : "the home has already joined a server");
@@ -269,7 +353,7 @@ Result<void> EmbeddedHome::join(const std::string& invitation,
   if (before.state != HEARTH_STATE_RUNNING) {
     HEARTH_TRY(run_masked([this] { return cli::init_standalone_home(data_); }));
   }
-  if (!cli::is_standalone_home(data_)) {
+  if (!is_revoked && !cli::is_standalone_home(data_)) {
     return wrong_state("the home is already in a cluster: set node.cluster and node.node_list");
   }
   const auto manager = cli::manager_folder(options);
@@ -302,8 +386,9 @@ void EmbeddedHome::run_join(const cli::JoinRequest& request, const std::stop_tok
       break;
     }
   }
+  const auto membership = stored_membership(is_there(data_ / cli::joined_file), data_);
   const std::lock_guard lock(status_mutex_);
-  status_.membership = joined ? HEARTH_MEMBERSHIP_JOINED : HEARTH_MEMBERSHIP_STANDALONE;
+  status_.membership = joined ? HEARTH_MEMBERSHIP_JOINED : membership;
   events_.push(std::move(last));
   if (status_.state == HEARTH_STATE_RUNNING) {
     release_events();
@@ -311,7 +396,12 @@ void EmbeddedHome::run_join(const cli::JoinRequest& request, const std::stop_tok
 }
 
 void EmbeddedHome::restart_if_joined() {
-  if (status().state == HEARTH_STATE_RUNNING && runs_standalone_ && !options_.is_standalone()) {
+  const bool has_new_keys = backup::is_rejoin_pending(data_);
+  if (status().state != HEARTH_STATE_RUNNING) {
+    if (has_new_keys) {  // If this fails, the next start repeats it and tells why.
+      static_cast<void>(run_masked([this] { return backup::finish_rejoin(data_); }));
+    }
+  } else if (has_new_keys || (runs_standalone_ && !options_.is_standalone())) {
     if (const auto restarted = catching([this] { return launch(); }); !restarted) {
       on_failure(restarted.error());
     }

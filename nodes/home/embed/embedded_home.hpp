@@ -7,6 +7,7 @@
 
 #include <filesystem>
 #include <hearth/home.h>
+#include <memory>
 #include <mutex>
 #include <optional>
 #include <string>
@@ -37,7 +38,10 @@ class EmbeddedHome {
   explicit EmbeddedHome(std::filesystem::path data);
   EmbeddedHome(const EmbeddedHome&) = delete;
   EmbeddedHome& operator=(const EmbeddedHome&) = delete;
-  ~EmbeddedHome();
+  ~EmbeddedHome() = default;
+
+  /// Stops the home and its join for good. It must come before the destructor, if either has begun.
+  void close();
 
   [[nodiscard]] Result<void> set_option(const std::string& key,
                                         const std::optional<std::string>& value);
@@ -54,7 +58,11 @@ class EmbeddedHome {
  private:
   // These need `control_`.
   [[nodiscard]] Result<void> launch();
-  [[nodiscard]] Result<void> set_folders(std::vector<std::filesystem::path> folders);
+  [[nodiscard]] Result<void> set_folders(std::vector<std::filesystem::path> folders,
+                                         bool waits_for_start = false);
+  [[nodiscard]] Result<void> store_folders(std::vector<std::filesystem::path> folders) const;
+  [[nodiscard]] Result<void> check_usable() const;
+  [[nodiscard]] Result<void> prepare_folder();
   void keep_owners_folders();
   void restart_if_joined();
   void read_membership();
@@ -79,7 +87,10 @@ class EmbeddedHome {
   bool has_inherited_folders_ = true;  ///< The folders are still those of an earlier handle.
   /// Those that the app added in earlier runs. The first start keeps them beside the host's.
   std::vector<std::filesystem::path> owners_folders_;
+  bool has_started_or_removed_ = false;  ///< Until then, added folders are stored by the start.
   bool runs_standalone_ = false;
+  bool is_closed_ = false;
+  std::shared_ptr<void> log_file_;
   std::optional<HomeThread> thread_;
   std::jthread join_;
 };

@@ -22,7 +22,8 @@ struct Event {
   std::uint64_t lost = 0;
 };
 
-/// EventQueue holds the newest `events_max` events until the host takes them. Any thread.
+/// EventQueue holds `events_max` events until the host takes them. Beyond that, it drops the oldest
+/// of the least important ones. Any thread.
 class EventQueue {
  public:
   static constexpr std::size_t events_max = 256;
@@ -40,7 +41,7 @@ class EventQueue {
   std::mutex mutex_;
   std::condition_variable pushed_;
   std::deque<Event> events_;
-  std::uint64_t lost_ = 0;  ///< Since the last `pop`.
+  std::uint64_t lost_ = 0;  ///< The dropped events that no later one has followed yet.
 };
 
 }  // namespace hearth::embed

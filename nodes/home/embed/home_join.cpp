@@ -1,6 +1,7 @@
 #include "nodes/home/embed/home_join.hpp"
 
 #include "messages/seal/key_words.hpp"
+#include "nodes/home/backup/rejoin.hpp"
 #include "nodes/home/embed/host_boundary.hpp"
 
 #include <fmt/format.h>
@@ -17,21 +18,22 @@ Result<Event> join_with_events(const cli::JoinRequest& request, EventQueue& even
                              prompt.code, prompt.life / std::chrono::minutes(1), prompt.words),
                  prompt.code, prompt.words});
   };
-  observer.account_created = [&] {
+  observer.account_created = [&events](const std::filesystem::path& recovery_key_file) {
     events.push({HEARTH_EVENT_RECOVERY_KEY,
                  "move the recovery key off this machine: only it brings the account back if this "
                  "machine is lost",
-                 request.recovery_key_file.string()});
+                 recovery_key_file.string()});
   };
   observer.warning = [&events](const Error& error) {
-    events.push({HEARTH_EVENT_WARNING, public_message(error)});
+    events.push({HEARTH_EVENT_WARNING, public_message(error), "join"});
   };
   const auto joined = cli::join_home(request, observer, stop);
   if (!joined) {
     return joined.error();
   }
-  const auto& [name, id] = joined.value();
-  return Event{HEARTH_EVENT_JOINED, "the home is in the account " + name, name,
+  const auto& [name, id, has_new_keys] = joined.value();
+  const auto effects = has_new_keys ? std::string("; ") + backup::rejoin_effects : "";
+  return Event{HEARTH_EVENT_JOINED, "the home is in the account " + name + effects, name,
                seal::account_words(id)};
 }
 

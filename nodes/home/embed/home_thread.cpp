@@ -30,7 +30,11 @@ HomeThread::~HomeThread() {
 void HomeThread::make_node(const cli::HomeOptions& options, cli::HomeObserver observer) {
   StopSource& stop = *this;
   if (!is_managed_) {
-    node_.emplace(options, stop, std::move(observer));
+    node_.emplace(options, stop, std::move(observer),
+                  [this, data = options.node.data](const auto& home, http::Router& router) {
+                    setup::add_health_route(router, home, data, node_->upkeep());
+                    return setup::RouteAdder();
+                  });
     return;
   }
   observer.setup_token = [] { return std::string(); };  // There is no first run.
@@ -89,9 +93,12 @@ Result<void> HomeThread::started() {
   return *start_;
 }
 
-Result<void> HomeThread::set_media(const std::vector<std::filesystem::path>& media) {
+std::optional<Result<void>> HomeThread::set_media(const std::vector<std::filesystem::path>& media) {
   const std::lock_guard lock(node_mutex_);
-  return node_ ? run_masked([&] { return node_->set_media(media); }) : Result<void>();
+  if (!node_) {
+    return std::nullopt;
+  }
+  return run_masked([&] { return node_->set_media(media); });
 }
 
 std::optional<Result<void>> HomeThread::wait(Millis patience) {

@@ -27,8 +27,9 @@ class HomeThread final : private StopSource {
 
   /// Blocks until the home serves or has failed to start.
   [[nodiscard]] Result<void> started();
-  /// See `HomeRunner::set_media`. Does nothing if the home has failed.
-  [[nodiscard]] Result<void> set_media(const std::vector<std::filesystem::path>& media);
+  /// See `HomeRunner::set_media`. Returns nothing if the home has failed.
+  [[nodiscard]] std::optional<Result<void>> set_media(
+      const std::vector<std::filesystem::path>& media);
 
  private:
   std::optional<Result<void>> wait(Millis patience) override;

@@ -16,6 +16,8 @@ namespace {
 
 constexpr const char* set_by_host = "option";
 constexpr const char* manage_option = "home.manage";
+constexpr const char* awake_option = "home.keep_awake";
+constexpr const char* log_option = "home.log_file";
 
 std::vector<std::string> values_of(const Setting& setting, const std::string& text) {
   std::vector<std::string> values;
@@ -49,25 +51,38 @@ HostOptions::HostOptions(const std::filesystem::path& data) {
 }
 
 Result<void> HostOptions::set(const std::string& key, const std::optional<std::string>& value) {
-  if (key == manage_option) {
+  if (key == manage_option || key == awake_option) {
     if (value && value != "true" && value != "false") {
       return Error{ErrorCode::value_invalid, key + " takes true or false"};
     }
-    is_managed_ = value == "true";
+    if (key == manage_option) {
+      is_managed_ = value == "true";
+    } else {
+      keeps_awake_ = value != "false";
+    }
+    return {};
+  }
+  if (key == log_option) {
+    const auto file = value ? absolute_path(expand_home(*value)) : std::filesystem::path();
+    if (!file) {
+      return Error{ErrorCode::value_invalid, key + ": " + file.error().detail};
+    }
+    log_file_ = file.value();
     return {};
   }
   const auto setting = std::find_if(settable_.begin(), settable_.end(),
                                     [&key](const Setting& each) { return each.name() == key; });
   if (setting == settable_.end() && values_.contains(key)) {
-    return Error{ErrorCode::value_invalid, key +
-                                               " is not an option of the library: folders have "
-                                               "their own functions, and events replace the log"};
+    return Error{ErrorCode::value_invalid,
+                 key +
+                     " is not an option of the library: folders have "
+                     "their own functions, and the log has home.log_file"};
   }
   if (setting == settable_.end()) {
     std::vector<std::string> known(settable_.size());
     std::transform(settable_.begin(), settable_.end(), known.begin(),
                    [](const Setting& each) { return each.name(); });
-    known.emplace_back(manage_option);
+    known.insert(known.end(), {manage_option, awake_option, log_option});
     const auto meant = nearest_key(key.find('.') == std::string::npos ? "home." + key : key, known);
     return Error{ErrorCode::value_invalid,
                  fmt::format("unknown option '{}'; did you mean '{}'?", key, meant)};
@@ -95,6 +110,7 @@ Result<cli::HomeOptions> HostOptions::resolve() const {
   auto options = cli::home_options_without_media(Settings(values));
   if (options) {
     options.value().node.is_embedded = true;
+    options.value().keeps_awake = keeps_awake_;
     if (!is_managed_) {
       options.value().lan.dlna_file.clear();  // The host's option decides, each time.
     }

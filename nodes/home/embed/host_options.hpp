@@ -23,6 +23,9 @@ class HostOptions {
   /// The option home.manage: the app has the pages with which an owner looks after the home.
   [[nodiscard]] bool is_managed() const { return is_managed_; }
 
+  /// The option home.log_file, as an absolute path. Empty: there is no log.
+  [[nodiscard]] const std::filesystem::path& log_file() const { return log_file_; }
+
   /// Everything but `media`. It depends on what is in the data folder now.
   [[nodiscard]] Result<cli::HomeOptions> resolve() const;
 
@@ -30,6 +33,8 @@ class HostOptions {
   Schema settable_;
   std::map<std::string, SettingValue> values_;
   bool is_managed_ = false;
+  bool keeps_awake_ = true;
+  std::filesystem::path log_file_;
 };
 
 }  // namespace hearth::embed

@@ -2,14 +2,17 @@
 
 #include "messages/base/text.hpp"
 #include "nodes/common/support/config/home_choices.hpp"
+#include "nodes/common/support/text/tolerant_json.hpp"
 #include "nodes/home/dlna/lan_interface.hpp"
 #include "nodes/home/lan/vpn.hpp"
+#include "storage/input/bounded_json.hpp"
 
 #include <algorithm>
 #include <array>
 #include <climits>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
+#include <nlohmann/json.hpp>
 #include <sstream>
 #include <unistd.h>
 
@@ -41,7 +44,7 @@ std::vector<std::string> interface_names(const std::string& list) {
   return names;
 }
 
-Result<std::string> read_interfaces(const std::string& typed) {
+Result<std::string> read_interfaces(const std::string& typed, const std::string& served) {
   if (typed.size() > interface_list_bytes_max) {
     return Error{ErrorCode::value_invalid, "the list of interfaces has more than 255 bytes"};
   }
@@ -53,13 +56,19 @@ Result<std::string> read_interfaces(const std::string& typed) {
   if (names.empty() || std::ranges::count(names, LanChoice::off) != 0) {
     return Error{ErrorCode::value_invalid, "give off, or interfaces such as auto,tailscale0"};
   }
-  const bool is_plausible = std::ranges::any_of(names, [](const std::string& name) {
-    return is_vpn_name(name) || dlna::check_interface(name).ok() || !addresses_of(name).empty();
+  const bool is_plausible = std::ranges::any_of(names, [&served](const std::string& name) {
+    return std::ranges::count(interface_names(served), name) != 0 || is_vpn_name(name) ||
+           dlna::check_interface(name).ok() || !addresses_of(name).empty();
   });
   if (const auto known = dlna::check_interface(names.front()); !known && !is_plausible) {
     return Error{ErrorCode::value_invalid, known.error().detail};
   }
   return list;
+}
+
+std::string served_interfaces(const std::filesystem::path& file) {
+  const auto known = choice_or_fallback(file.string() + "_address.json");
+  return tolerant::text_in(input::json_or_null<nlohmann::json>(known), "interfaces");
 }
 
 std::string local_name() {

@@ -31,8 +31,13 @@ struct LanChoice {
 
 /// Returns the list that the owner has typed in its usual form, or "off". Each entry is "auto", an
 /// interface or an address. One that is missing now is accepted beside one that exists, or if it
-/// has a VPN's name, because a VPN may start after the home. Error: `value_invalid`.
-[[nodiscard]] Result<std::string> read_interfaces(const std::string& typed);
+/// has a VPN's name, because a VPN may start after the home. So is one of the list `served`, as a
+/// network may be late at boot. Error: `value_invalid`.
+[[nodiscard]] Result<std::string> read_interfaces(const std::string& typed,
+                                                  const std::string& served = {});
+
+/// The interfaces on which the home whose choice is in `file` has last served phones.
+[[nodiscard]] std::string served_interfaces(const std::filesystem::path& file);
 
 inline constexpr std::string_view avahi_socket = "/run/avahi-daemon/socket";
 /// The name under which Avahi announces this computer, unless that has met a conflict.

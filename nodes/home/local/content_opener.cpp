@@ -1,6 +1,7 @@
 #include "nodes/home/local/content_opener.hpp"
 
 #include "nodes/common/http/event_loop.hpp"
+#include "nodes/home/local/activity.hpp"
 #include "nodes/home/local/extractor.hpp"
 #include "nodes/home/local/file_content.hpp"
 #include "nodes/home/local/mailbox.hpp"
@@ -75,6 +76,7 @@ class StreamUse {
 struct ContentUse {
   StreamUse played;
   StreamUse served;
+  Activity activity;
 };
 
 }  // namespace
@@ -183,11 +185,15 @@ bool ContentOpener::has_served() {
   return impl_->use()->served.take();
 }
 
+Activity& ContentOpener::activity() {
+  return impl_->use()->activity;
+}
+
 std::shared_ptr<const void> ContentOpener::open(ContentOrder order) {
   auto held = std::make_shared<ContentOrder>(std::move(order));
   if (!held->is_unasked) {
     impl_->use()->served.add(held);
-    held->done = [use = impl_->use(), plays = is_sound_or_film(*held),
+    held->done = [use = impl_->use(), plays = is_sound_or_film(*held), pending = PendingOrder(held),
                   done = std::move(held->done)](Result<OpenedContent> opened) {
       const auto content = opened ? opened.value().content : nullptr;
       if (content) {
@@ -195,6 +201,12 @@ std::shared_ptr<const void> ContentOpener::open(ContentOrder order) {
       }
       if (content && plays) {
         use->played.add(content);
+        // A HEAD request opens a stream at its end.
+        if (const auto wanted = pending.lock();
+            wanted && !wanted->request.rendition.is_background &&
+            wanted->request.offset < opened.value().header.size) {
+          use->activity.note(wanted->source, content);
+        }
       }
       done(std::move(opened));
     };

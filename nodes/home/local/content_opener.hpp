@@ -10,6 +10,8 @@
 
 namespace hearth::home {
 
+class Activity;
+
 struct ContentOptions {
   std::filesystem::path cache_folder = {};  ///< For thumbnails and subtitles. Empty: no cache.
   std::uint64_t cache_bytes_max = 256U << 20U;
@@ -34,6 +36,7 @@ class ContentOpener final {
   [[nodiscard]] bool has_streamed();
   /// Likewise for anything that somebody has asked for, from the request to its last byte.
   [[nodiscard]] bool has_served();
+  [[nodiscard]] Activity& activity();
 
  private:
   class Impl;

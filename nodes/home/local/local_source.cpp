@@ -89,6 +89,12 @@ void LocalSource::locate(const ItemId& item, media::Reply<StreamSource> reply) {
   state_->options.post(std::move(question));
 }
 
+void LocalSource::find_path(const ItemId& item, std::function<void(const std::string&)> tell) {
+  locate(item, [told = std::move(tell)](const Result<StreamSource>& source) {
+    told(source ? join_path(source.value().folder, source.value().path) : "");
+  });
+}
+
 void LocalSource::homes(media::Reply<client::HomesView> reply) {
   show_scan(state_->options.home, [this, done = std::move(reply)](const Result<ScanShown>& scan) {
     const auto& options = state_->options;

@@ -36,6 +36,8 @@ class LocalSource final : public media::MediaSource {
 
   /// Tells where the file of an item is.
   void locate(const ItemId& item, media::Reply<StreamSource> reply);
+  /// Likewise, as one absolute path. It is empty if the item has no file.
+  void find_path(const ItemId& item, std::function<void(const std::string&)> tell);
 
   void homes(media::Reply<client::HomesView> reply) override;
   void ask(const NodeId& home, const LibraryQuestion& question,

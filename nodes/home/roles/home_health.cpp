@@ -4,6 +4,7 @@
 #include "nodes/common/support/monitoring/logging.hpp"
 #include "nodes/common/support/text/terminal.hpp"
 #include "nodes/common/support/text/time_text.hpp"
+#include "nodes/home/backup/rejoin.hpp"
 
 #include <algorithm>
 #include <string>
@@ -11,6 +12,9 @@
 
 namespace hearth::cli {
 namespace {
+
+constexpr const char* rejoin_remedy =
+    "join again with an invitation (`hearth home --join`), which keeps its library and playlists";
 
 std::string refusal_text(ErrorCode refusal) {
   switch (refusal) {
@@ -28,10 +32,9 @@ std::string obstacle_text(const home::Reachability& state) {
   using home::Obstacle;
   switch (state.obstacle) {
     case Obstacle::none: break;
-    case Obstacle::account_closed:
-      return "its account was deleted: move its data folder aside and join again";
+    case Obstacle::account_closed: return std::string("its account was deleted: ") + rejoin_remedy;
     case Obstacle::not_in_account:
-      return "it was revoked or never paired: move its data folder aside and join again";
+      return std::string("it was revoked or never paired: ") + rejoin_remedy;
     case Obstacle::no_super_peer:
       return "no super-peer is connected: check the network and that the server runs; `hearth "
              "doctor` tests each port";
@@ -45,6 +48,26 @@ std::string obstacle_text(const home::Reachability& state) {
 }
 
 }  // namespace
+
+void show_streams(Metrics& metrics, const home::StreamServerStats& stats) {
+  metrics.set_gauge("hearth_streams_open", {}, static_cast<double>(stats.streams_open));
+  for (const auto& [result, count] :
+       {std::pair{"served", stats.streams_served}, std::pair{"failed", stats.streams_failed},
+        std::pair{"refused", stats.streams_refused}}) {
+    metrics.set_counter("hearth_streams_total", {{"result", result}}, static_cast<double>(count));
+  }
+  metrics.set_counter("hearth_media_bytes_total", {}, static_cast<double>(stats.media_bytes));
+}
+
+HealthChecks with_problems(HealthChecks checks,
+                           const std::map<std::string, std::string>& problems) {
+  for (const auto& [name, problem] : problems) {
+    if (!problem.empty()) {
+      checks.push_back({name, {problem}});
+    }
+  }
+  return checks;
+}
 
 void log_notice(const home::LibraryNotice& notice) {
   using Kind = decltype(notice.kind);
@@ -60,8 +83,8 @@ void log_notice(const home::LibraryNotice& notice) {
 std::string log_alarm(const Error& why) {
   if (why.code == ErrorCode::account_closed) {
     const auto* closed =
-        "the account was deleted: this home serves nobody any more; for another account remove its "
-        "data folder and pair it again";
+        "the account was deleted: this home serves nobody any more; join another account "
+        "with an invitation";
     logs::warning("account.closed", closed);
     return closed;
   }
@@ -113,6 +136,23 @@ HealthChecks ConversionHealth::checks() const {
         "version of the film, or keep it on the device before you watch");
   }
   return {check};
+}
+
+HomeHealth::HomeHealth(std::filesystem::path data, std::function<void()> revoked)
+    : data_(std::move(data)), revoked_(std::move(revoked)) {}
+
+void HomeHealth::poll(Instant /*now*/) {
+  using home::Obstacle;
+  std::unique_lock lock(mutex_);
+  const auto obstacle = state_.obstacle;
+  lock.unlock();
+  const bool is_out = obstacle == Obstacle::account_closed || obstacle == Obstacle::not_in_account;
+  // Any other obstacle tells nothing about the account.
+  if ((is_out || obstacle == Obstacle::none) && is_revoked_ != is_out &&
+      backup::note_revoked(data_, is_out)) {
+    is_revoked_ = is_out;
+    revoked_();
+  }
 }
 
 void HomeHealth::take(const home::Reachability& state) {

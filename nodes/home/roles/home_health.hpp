@@ -3,12 +3,23 @@
 #include "actors/home/home_ports.hpp"
 #include "actors/home/reachability.hpp"
 #include "nodes/common/health/health_monitor.hpp"
+#include "nodes/home/local/stream_server.hpp"
 #include "nodes/home/media/slow_films.hpp"
 
+#include <filesystem>
+#include <functional>
+#include <map>
 #include <mutex>
+#include <optional>
 #include <string>
 
 namespace hearth::cli {
+
+void show_streams(Metrics& metrics, const home::StreamServerStats& stats);
+
+/// Returns `checks` and one more for each pair of a name and a problem that is not empty.
+[[nodiscard]] HealthChecks with_problems(HealthChecks checks,
+                                         const std::map<std::string, std::string>& problems);
 
 /// Logs that a media folder is missing or back.
 void log_notice(const home::LibraryNotice& notice);
@@ -24,16 +35,23 @@ class ConversionHealth final : public HealthSource, public media::SlowFilms {
   void publish(Metrics& /*metrics*/) const override {}
 };
 
-/// HomeHealth reports whether anybody can reach a home, and if not, why and what to do.
+/// HomeHealth reports whether anybody can reach a home, and if not, why and what to do. It also
+/// notes in the data folder, and tells `revoked`, whether the home is out of its account.
 class HomeHealth final : public HealthSource {
  public:
+  HomeHealth(std::filesystem::path data, std::function<void()> revoked);
+
   /// Takes a change from the home's actor, and logs a correction of its time. Any thread.
   void take(const home::Reachability& state);
 
   [[nodiscard]] HealthChecks checks() const override;
   void publish(Metrics& metrics) const override;
+  void poll(Instant now) override;
 
  private:
+  std::filesystem::path data_;
+  std::function<void()> revoked_;
+  std::optional<bool> is_revoked_;  ///< As it was last noted.
   mutable std::mutex mutex_;
   home::Reachability state_;
 };

@@ -9,6 +9,7 @@
 #include "nodes/common/settings/node_settings.hpp"
 #include "nodes/common/support/files/files.hpp"
 #include "nodes/common/support/files/text_file.hpp"
+#include "nodes/home/backup/rejoin.hpp"
 #include "nodes/home/roles/home_folder.hpp"
 
 namespace hearth::cli {
@@ -16,9 +17,9 @@ namespace {
 
 namespace fs = std::filesystem;
 
-Result<JoinedAccount> pair_home(const JoinRequest& request, const account::Joiner& home,
+Result<JoinedAccount> pair_home(const fs::path& folder, const account::Joiner& home,
                                 const JoinObserver& observer, const std::stop_token& stop) {
-  HEARTH_TRY_VALUE(nodes, account::load_cluster_nodes({request.data, {}, {}, {}, stop}));
+  HEARTH_TRY_VALUE(nodes, account::load_cluster_nodes({folder, {}, {}, {}, stop}));
   HEARTH_TRY_VALUE(joined, account::pair_with_account(home, nodes, observer.pairing, stop));
   return JoinedAccount{joined.account.name, joined.account.account};
 }
@@ -68,7 +69,7 @@ Result<JoinedAccount> found_account(const JoinRequest& request, const account::J
     return made.error();
   }
   if (is_there(request.recovery_key_file)) {
-    observer.account_created();
+    observer.account_created(request.recovery_key_file);
   }
   if (const auto enrolled = account::enrol_local_node(session, own, home, request.data);
       !enrolled) {
@@ -77,9 +78,31 @@ Result<JoinedAccount> found_account(const JoinRequest& request, const account::J
   return JoinedAccount{visible_name(*request.new_account), made.value().account};
 }
 
-Result<JoinedAccount> pair_or_found(const JoinRequest& request, const JoinObserver& observer,
-                                    const std::stop_token& stop) {
-  const auto identity = load_identity(request.data / "identity");
+/// The manager beside a revoked home can enrol it anew, unless that is revoked too, or belongs to
+/// another account or server. The account then gets a manager and a recovery key of its own.
+Result<JoinedAccount> found_again(JoinRequest request, const account::Joiner& home,
+                                  const JoinObserver& observer, const std::stop_token& stop) {
+  auto joined = found_account(request, home, observer, stop);
+  const auto code = joined ? ErrorCode::none : joined.error().code;
+  if (request.manager != request.data / "manager" ||
+      (code != ErrorCode::device_exists && code != ErrorCode::wrong_role &&
+       code != ErrorCode::account_closed && code != ErrorCode::not_allowed)) {
+    return joined;
+  }
+  const auto folder = request.data / backup::rejoin_folder;
+  request.manager = folder / "new-manager";
+  request.recovery_key_file =
+      request.data / ("recovery-key-" + to_text(home.identity.id).substr(0, 8) + ".txt");
+  HEARTH_TRY_VALUE(founded, found_account(request, home, observer, stop));
+  std::error_code failed;
+  fs::rename(request.manager, folder / "manager", failed);
+  return failed ? file_error(failed.value(), request.manager, "cannot move") : Result(founded);
+}
+
+/// `folder` has the keys and the cluster with which the home joins.
+Result<JoinedAccount> pair_or_found(const JoinRequest& request, const fs::path& folder,
+                                    const JoinObserver& observer, const std::stop_token& stop) {
+  const auto identity = load_identity(folder / "identity");
   if (!identity) {
     return identity.error();
   }
@@ -87,8 +110,11 @@ Result<JoinedAccount> pair_or_found(const JoinRequest& request, const JoinObserv
   const account::Joiner home{
       identity.value(), Role::home, kind,
       account::joining_device_name(request.home_name, kind, identity.value().id)};
-  return request.new_account ? found_account(request, home, observer, stop)
-                             : pair_home(request, home, observer, stop);
+  if (!request.new_account) {
+    return pair_home(folder, home, observer, stop);
+  }
+  return folder == request.data ? found_account(request, home, observer, stop)
+                                : found_again(request, home, observer, stop);
 }
 
 }  // namespace
@@ -118,14 +144,20 @@ Result<void> join_home(const JoinSteps& steps, const std::stop_token& stop) {
 
 Result<JoinedAccount> join_home(const JoinRequest& request, const JoinObserver& observer,
                                 const std::stop_token& stop) {
+  const bool is_revoked = backup::is_revoked(request.data);
+  if (is_revoked) {
+    HEARTH_TRY(backup::begin_rejoin(request.data));
+  }
+  const auto folder = is_revoked ? request.data / backup::rejoin_folder : request.data;
   Result<JoinedAccount> joined = JoinedAccount{};
   const auto enter = [&] {
-    joined = pair_or_found(request, observer, stop);
+    joined = pair_or_found(request, folder, observer, stop);
     return joined ? Result<void>() : joined.error();
   };
   constexpr auto no_flags = "# This home joined while it ran, so it has no flags.\n";
-  const auto done = join_home({request.data, request.invitation, true, no_flags, enter}, stop);
-  return done ? joined : done.error();
+  HEARTH_TRY(join_home({folder, request.invitation, true, no_flags, enter}, stop));
+  joined.value().has_new_keys = is_revoked;
+  return joined;
 }
 
 }  // namespace hearth::cli

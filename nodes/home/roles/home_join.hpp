@@ -14,7 +14,7 @@
 namespace hearth::cli {
 
 struct JoinRequest {
-  std::filesystem::path data;  ///< Of a standalone home that has its keys.
+  std::filesystem::path data;  ///< Of a standalone home that has its keys, or of a revoked one.
   std::string home_name;
   Invitation invitation;
   std::optional<std::string> new_account;   ///< Without it, the home pairs.
@@ -25,13 +25,14 @@ struct JoinRequest {
 /// JoinObserver hears what the person has to know, on the joining thread.
 struct JoinObserver {
   std::function<void(const account::PairingPrompt&)> pairing;
-  std::function<void()> account_created;  ///< Its recovery key is in the file now.
+  std::function<void(const std::filesystem::path& recovery_key_file)> account_created;
   std::function<void(const Error&)> warning;
 };
 
 struct JoinedAccount {
   std::string name;
   AccountId id;
+  bool has_new_keys = false;  ///< The home was revoked, and `backup::finish_rejoin` is due.
 };
 
 struct JoinSteps {

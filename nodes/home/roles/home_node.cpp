@@ -31,10 +31,13 @@
 #include "nodes/home/roles/home_https.hpp"
 #include "nodes/home/roles/home_outside.hpp"
 #include "nodes/home/roles/home_screens.hpp"
+#include "nodes/home/roles/home_watch.hpp"
 #include "nodes/home/roles/lan_services.hpp"
 #include "nodes/home/roles/part_options.hpp"
 #include "nodes/home/roles/sleep_inhibitor.hpp"
+#include "nodes/home/scan/folder_overlap.hpp"
 #include "nodes/home/scan/scanner.hpp"
+#include "storage/rocks_event_log.hpp"
 
 #include <algorithm>
 #include <future>
@@ -43,19 +46,6 @@
 #include <variant>
 
 namespace hearth::cli {
-namespace {
-
-void show(Metrics& metrics, const home::StreamServerStats& stats) {
-  metrics.set_gauge("hearth_streams_open", {}, static_cast<double>(stats.streams_open));
-  for (const auto& [result, count] :
-       {std::pair{"served", stats.streams_served}, std::pair{"failed", stats.streams_failed},
-        std::pair{"refused", stats.streams_refused}}) {
-    metrics.set_counter("hearth_streams_total", {{"result", result}}, static_cast<double>(count));
-  }
-  metrics.set_counter("hearth_media_bytes_total", {}, static_cast<double>(stats.media_bytes));
-}
-
-}  // namespace
 
 class HomeNode::Impl {
  public:
@@ -101,7 +91,7 @@ class HomeNode::Impl {
     }
     if (options_.direct.scope != DirectScope::off && !options_.node.is_standalone) {
       if (const auto opened = direct_->open(options_.direct); !opened) {
-        observer_.warning(opened.error().detail);
+        loop_.post([this, why = opened.error().detail] { direct_problem_ = why; });
       }
     }
     if (auto saved = save_served_folders(options_.node.data, options_.media);
@@ -114,7 +104,7 @@ class HomeNode::Impl {
   Result<void> set_media(const std::vector<std::filesystem::path>& media) {
     auto saved = save_served_folders(options_.node.data, media);
     if (saved) {
-      input_.post(home::SetMediaFolders{{media.begin(), media.end()}});
+      input_.post(home::SetMediaFolders{home::without_overlaps(media).scanned});
       report_scan();
     }
     return saved;
@@ -174,8 +164,16 @@ class HomeNode::Impl {
     const auto& data = options_.node.data;
     const auto watch = [this](const std::shared_ptr<HealthSource>& source) {
       process_->watch(source);
-      folder_health_.add(source);
+      if (!observer_.changed) {
+        folder_health_.add(source);
+      }
     };
+    if (observer_.changed) {
+      folder_health_.add(std::make_shared<CheckFunction>([this] {
+        return with_problems(process_->checks(),
+                             {{"lan", phones_->problem()}, {"direct", direct_problem_}});
+      }));
+    }
     watch(std::make_shared<backup::DiskGuard>(
         data / "log", options_.node.is_log_read_only,
         backup::DiskGuard::Ports{[this](bool is_full) { input_.post(home::SetDiskFull{is_full}); },
@@ -214,13 +212,13 @@ class HomeNode::Impl {
       report_scan();
     });
     process_->metrics().observe([this](Metrics& metrics) {
-      show(metrics, streams_->stats());
+      show_streams(metrics, streams_->stats());
       direct_->show(metrics);
       show_parking(metrics, streams_->pool().counts());
       metrics.set_counter("hearth_small_objects_total", {},
                           static_cast<double>(objects_->objects_read()));
     });
-    const auto health = std::make_shared<HomeHealth>();
+    const auto health = std::make_shared<HomeHealth>(options_.node.data, observer_.revoked);
     if (!options_.node.is_standalone) {
       process_->watch(health);
     }
@@ -234,6 +232,9 @@ class HomeNode::Impl {
     https_.emplace(loop_, *process_, streams_->pool(), options_, [this](const std::string& url) {
       public_url_ = url;
       publish_url();
+      if (observer_.changed) {
+        observer_.changed("/api/v1/https");
+      }
     });
     auto actors = https_->actors();
     auto settings = settings_of(options_, record_->port([this] { backups_->on_revocation(); }));
@@ -277,12 +278,15 @@ class HomeNode::Impl {
         screens_->start({loop, source, lan_->renderers(), address_.id}, router, options_.node.data,
                         [this](bool is_on) { https_->take_name(is_on); });
       }
+      add_activity_route(router, address_.id, streams_->content().activity());
       if (added && add_routes_) {
         add_owner_routes(router);
       }
       return added;
     };
+    for_logins_.add_login_routes = std::bind_front(&Impl::add_login_routes, this);
     api.remote_play = &for_logins_;
+    api.find_path = std::bind_front(&home::LocalSource::find_path, &*source_);
     return serve_api(std::move(api));
   }
 
@@ -311,8 +315,12 @@ class HomeNode::Impl {
       return started;
     }
     awake_.emplace(loop_, observer_.use, [this] {
-      return streams_->content().has_streamed() || lan_->renderers().is_playing();
+      return (streams_->content().has_streamed() || lan_->renderers().is_playing()) &&
+             options_.keeps_awake;
     });
+    watch_.emplace(HomeWatch::Parts{address_.id, loop_, process_->log(),
+                                    streams_->content().activity(), folder_health_,
+                                    lan_->dlna_server(), observer_});
     api_->serve();
     loop_.start();
     loop_runs_ = true;
@@ -320,6 +328,12 @@ class HomeNode::Impl {
   }
 
   void add_owner_routes(http::Router& local) {
+    add_for_owner_ = add_routes_({address_.id, loop_, *source_, *backups_, lan_->dlna_server(),
+                                  folder_health_, observer_.ask_outside, address_.token},
+                                 local);
+    if (!add_for_owner_) {
+      return;
+    }
     folder_health_.add(phones_->known_address());
     lan_->dlna_server().approve_along(phones_->networks());
     lan_->dlna_server().on_chosen = [this] {
@@ -327,15 +341,16 @@ class HomeNode::Impl {
         backups_->on_revocation();
       }
     };
-    const auto add = add_routes_({address_.id, loop_, *source_, *backups_, lan_->dlna_server(),
-                                  folder_health_, observer_.ask_outside, address_.token},
-                                 local);
     outside_->add_routes(local, home::local_token());
-    for_logins_.add_login_routes = [this, add](http::Router& router, const home::Grant& login) {
-      screens_->remote_play().add_login_routes(router, login);
+  }
+
+  void add_login_routes(http::Router& router, const home::Grant& login) {
+    screens_->remote_play().add_login_routes(router, login);
+    add_activity_route(router, address_.id, streams_->content().activity());
+    if (add_for_owner_) {
       outside_->add_routes(router, login);
-      add(router);
-    };
+      add_for_owner_(router);
+    }
   }
 
   /// The machine answers its first question when it has read the log. Returns the outcome of a home
@@ -362,11 +377,6 @@ class HomeNode::Impl {
       hooks.token = address_.token;
     }
     hooks.announced = [this] { observer_.serving(address_); };
-    hooks.health_changed = [this](const HealthCheck& check) {
-      for (const auto& problem : check.problems) {
-        observer_.warning(problem);
-      }
-    };
     return process_->serve({}, hooks);
   }
 
@@ -417,7 +427,10 @@ class HomeNode::Impl {
     report_scan(notice);
   }
   void carry_out(const home::PersonalNotice& notice) { outside_->take(notice); }
-  void carry_out(const home::RaiseAlarm& alarm) const { observer_.warning(log_alarm(alarm.why)); }
+  void carry_out(const home::RaiseAlarm& alarm) const {
+    const bool is_of_device = alarm.why.code == ErrorCode::version_unsupported;
+    observer_.warning(is_of_device ? "outdated" : "alarm", log_alarm(alarm.why));
+  }
 
   HomeOptions options_;
   StopSource& stop_;
@@ -427,7 +440,8 @@ class HomeNode::Impl {
   HomeAddress address_;
   std::promise<void> loaded_;
   bool loop_runs_ = false;
-  std::string public_url_;  ///< On the loop's thread.
+  std::string public_url_;      ///< On the loop's thread.
+  std::string direct_problem_;  ///< Likewise.
 
   // Each of these may use those above it until it is destroyed.
   std::unique_ptr<NodeProcess> process_;
@@ -446,11 +460,13 @@ class HomeNode::Impl {
   std::optional<home::Scanner> scanner_;
   std::unique_ptr<LanServices> lan_;
   std::unique_ptr<HomeScreens> screens_ = std::make_unique<HomeScreens>();
+  setup::RouteAdder add_for_owner_;
   gateway::RemotePlay for_logins_ = screens_->remote_play();
   std::unique_ptr<gateway::ApiServer> api_;
   std::optional<lan::LanFront> phones_;
   std::optional<HomeHttps> https_;
   std::optional<SleepInhibitor> awake_;
+  std::optional<HomeWatch> watch_;
 };
 
 HomeNode::HomeNode(HomeOptions options, StopSource& stop, HomeObserver observer,

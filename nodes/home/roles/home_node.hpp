@@ -31,14 +31,22 @@ struct HomeAddress {
       {};  ///< Chosen for phones, but not up at the start.
 };
 
+inline constexpr const char* health_route = "/api/v1/manage/health";
+
 /// HomeObserver hears what happens in a home, on the home's threads. No function may block.
 struct HomeObserver {
   /// Called once, when the stored library is loaded and the API answers.
   std::function<void(const HomeAddress&)> serving = [](const HomeAddress&) {};
   /// Whether devices can reach the home through a relay. A value may be repeated.
   std::function<void(bool)> online = [](bool) {};
-  /// A problem that does not end the home, with its remedy.
-  std::function<void(const std::string&)> warning = [](const std::string&) {};
+  /// Called when `backup::is_revoked` may have changed.
+  std::function<void()> revoked = [] {};
+  /// A problem that does not end the home: the name of its check, and its cause and remedy.
+  std::function<void(const std::string& check, const std::string& text)> warning =
+      [](const std::string&, const std::string&) {};
+  /// Hears the path of a route whose answer has changed. Without it, `warning` hears of no health
+  /// check, and `health_route` has only those that an owner can mend.
+  std::function<void(const std::string& route)> changed;
   /// Called after each step of a scan. Leave it empty to spare the home that work.
   std::function<void(const home::ScanProgress&)> scan;
   /// Called only if `scan` is set, and after that has heard of the change.
@@ -64,7 +72,8 @@ struct HomeObserver {
 /// A `HomeRunner` runs it. Several may live in one process.
 class HomeNode final {
  public:
-  /// Adds routes to the local API, before the loop runs. Returns what adds routes for a login.
+  /// Adds routes to the local API, before the loop runs. Returns what adds routes for a login,
+  /// which is empty if the owner does not look after the home in the app.
   using AddRoutes = std::function<setup::RouteAdder(const setup::RunningHome&, http::Router&)>;
 
   /// `stop` must outlive the node.

@@ -2,6 +2,7 @@
 
 #include "nodes/common/settings/node_settings.hpp"
 #include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/files/folder_anchor.hpp"
 #include "nodes/common/support/monitoring/logging.hpp"
 #include "nodes/common/support/program/companion_program.hpp"
 #include "nodes/common/support/text/endpoint_text.hpp"
@@ -60,7 +61,11 @@ HomeRunner::HomeRunner(HomeOptions options, StopSource& stop, HomeObserver obser
       observer_(std::move(observer)),
       add_routes_(std::move(add_routes)),
       upkeep_({watched_program(options_.node),
-               options_.node.is_embedded || options_.node.ready_fd >= 0, observer_.warning}) {}
+               options_.node.is_embedded || options_.node.ready_fd >= 0, observer_.warning, [this] {
+                 if (observer_.changed) {
+                   observer_.changed(health_route);
+                 }
+               }}) {}
 
 Result<void> HomeRunner::run() {
   while (true) {
@@ -72,6 +77,9 @@ Result<void> HomeRunner::run() {
       options_.node.is_log_read_only = false;
     } else if (auto recovered = recover_from(ended.error()); !recovered) {
       return recovered;
+    }
+    if (!is_there(options_.node.data / "role")) {  // The next node would be a new, empty home.
+      return folder_is_gone(options_.node.data);
     }
     if (has_joined_.exchange(false)) {
       become_member();
@@ -156,7 +164,7 @@ Result<void> HomeRunner::recover_from(const Error& error) {
                          error.detail + "; its repair has failed: " + salvaged.error().detail};
     }
     logs::warning("log.repaired", salvaged.value(), {{"why", error.detail}});
-    observer_.warning(salvaged.value());
+    observer_.warning("repaired", salvaged.value());
   } else {
     return error;
   }
@@ -189,7 +197,7 @@ void HomeRunner::restore(const std::filesystem::path& file) {
     if (auto restored = restored_options(options_)) {
       options_ = std::move(restored.value());
     } else {
-      observer_.warning(restored.error().detail);
+      observer_.warning("restored", restored.error().detail);
     }
     if (is_there(data / joined_file)) {
       become_member();

@@ -151,7 +151,7 @@ Result<void> read_phone_settings(const Settings& settings, HomeOptions& options)
   const auto& origin = settings.origin("home.lan");
   choice.file = options.node.data / "lan";
   if (const auto named = trimmed_name(settings.text("home.lan")); !named.empty()) {
-    const auto interfaces = lan::read_interfaces(named);
+    const auto interfaces = lan::read_interfaces(named, lan::served_interfaces(choice.file));
     if (!interfaces) {
       return setting_error(settings, "home.lan", interfaces.error().detail);
     }

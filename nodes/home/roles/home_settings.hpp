@@ -36,6 +36,7 @@ struct HomeOptions {
   std::filesystem::path backup_folder;  ///< Absolute. Empty: the one that it remembers.
   bool is_behind_gateway = false;       ///< Commands reach the home of `hearth up` by its gateway.
 
+  bool keeps_awake = true;  ///< It keeps the computer from suspending while something plays.
   bool follow_symlinks = false;
   std::optional<Millis> sweep_period;  ///< 0: no sweeps. Without it, the scanner chooses.
   std::uint64_t cache_bytes = 0;

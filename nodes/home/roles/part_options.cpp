@@ -2,6 +2,7 @@
 
 #include "nodes/home/roles/home_folder.hpp"
 #include "nodes/home/roles/index_port.hpp"
+#include "nodes/home/scan/folder_overlap.hpp"
 #include "nodes/home/setup/folder_picker.hpp"
 
 #include <algorithm>
@@ -11,13 +12,13 @@
 namespace hearth::cli {
 
 HomeSettings settings_of(const HomeOptions& options, home::RevocationPort revocations) {
-  HomeSettings settings{
-      .name = options.name, .media_folders = {}, .revocations = std::move(revocations)};
+  auto folders = home::without_overlaps(options.media);
+  HomeSettings settings{.name = options.name,
+                        .media_folders = std::move(folders.scanned),
+                        .revocations = std::move(revocations)};
   settings.offline_grace = options.offline_grace;
   settings.library.index = index_port(options.node.data / "cache");
-  for (const auto& folder : options.media) {
-    settings.media_folders.push_back(folder.string());
-  }
+  settings.library.covered = std::move(folders.covered);
   return settings;
 }
 

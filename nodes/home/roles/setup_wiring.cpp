@@ -81,7 +81,7 @@ Result<setup::Joined> join_from_page(const HomeOptions& options, const setup::Jo
   observer.pairing = [&show](const account::PairingPrompt& prompt) {
     show({prompt.code, prompt.words, prompt.link, SystemClock().now() + prompt.life});
   };
-  observer.account_created = [] {};
+  observer.account_created = [](const fs::path& /*recovery_key_file*/) {};
   observer.warning = [](const Error& error) {
     logs::warning("setup.warning", "the join goes on", {{"why", error.detail}});
   };

@@ -57,6 +57,9 @@ constexpr auto household_words = std::to_array<HouseholdWords>({
     {"dns", server_is_away},
     {"ports", server_is_away},
     {"directory", server_is_away},
+    {"reachable", server_is_away},
+    {"super_peers", server_is_away},
+    {"account", "The home's computer cannot use its account."},
     {"data", "The home's own data is damaged. Restore a backup on its computer."},
     {"choices", "The home could not read one of its saved settings. Check that setting."},
     {"clock", "The clock of the home's computer, or that of its server, is wrong. Set it."},
@@ -124,9 +127,9 @@ http::Response doctor_response(const std::filesystem::path& data) {
 
 }  // namespace
 
-HealthRoutes::HealthRoutes(const RunningHome& home, HomeSetup& setup, Upkeep& upkeep)
+HealthRoutes::HealthRoutes(const RunningHome& home, std::filesystem::path data, Upkeep& upkeep)
     : home_(home),
-      setup_(setup),
+      data_(std::move(data)),
       upkeep_(upkeep),
       backup_disk_(home.loop, backup_disk_patience),
       doctor_(home.loop, doctor_patience + folder_patience) {}
@@ -134,7 +137,7 @@ HealthRoutes::HealthRoutes(const RunningHome& home, HomeSetup& setup, Upkeep& up
 void HealthRoutes::show(const http::ExchangePtr& exchange) {
   upkeep_.refresh_release(Upkeep::release_age_shown);
   backup_disk_.read<OnDisk>(
-      [data = setup_.status().data] {
+      [data = data_] {
         const auto folder = backup::backup_folder(data);
         const bool is_found = folder == data / "backups" || is_there(folder);
         return OnDisk{is_found ? std::string() : folder_text(folder), choice_problems(data)};
@@ -204,7 +207,7 @@ void HealthRoutes::run_doctor(const http::ExchangePtr& exchange) {
   }
   waiting_.push_back(exchange);
   if (waiting_.size() == 1) {
-    doctor_.read<http::Response>([data = setup_.status().data] { return doctor_response(data); },
+    doctor_.read<http::Response>([data = data_] { return doctor_response(data); },
                                  [this](const http::Response* response) {
                                    for (const auto& each : std::exchange(waiting_, {})) {
                                      each->respond(response != nullptr ? *response : slow_disk());

@@ -3,6 +3,7 @@
 #include "nodes/home/setup/disk_reader.hpp"
 #include "nodes/home/setup/manage_routes.hpp"
 
+#include <filesystem>
 #include <string>
 #include <vector>
 
@@ -12,7 +13,7 @@ namespace hearth::setup {
 /// shows those of the running home and of `hearth doctor`, each with a sentence for a household.
 class HealthRoutes final {
  public:
-  HealthRoutes(const RunningHome& home, HomeSetup& setup, Upkeep& upkeep);
+  HealthRoutes(const RunningHome& home, std::filesystem::path data, Upkeep& upkeep);
 
   /// What the home knows already, and whether its backup folder is there. It is quick, so the app
   /// may ask at any time.
@@ -32,7 +33,7 @@ class HealthRoutes final {
                   bool lacks_dlna_folders) const;
 
   RunningHome home_;
-  HomeSetup& setup_;
+  std::filesystem::path data_;
   Upkeep& upkeep_;
   DiskReader backup_disk_;
   DiskReader doctor_;

@@ -94,7 +94,7 @@ class RootedFolderRoutes {
 struct ManageRoutes {
   ManageRoutes(const RunningHome& home, HomeSetup& setup, Upkeep& upkeep)
       : dlna(home.dlna),
-        health(home, setup, upkeep),
+        health(home, setup.status().data, upkeep),
         folders(home.loop, setup),
         backups(home, setup),
         imports(home),
@@ -141,6 +141,14 @@ RouteAdder manage_routes(const RunningHome& home, HomeSetup& setup, Upkeep& upke
   return [routes = std::make_shared<ManageRoutes>(home, setup, upkeep)](http::Router& router) {
     add_manage_routes(router, routes);
   };
+}
+
+void add_health_route(http::Router& router, const RunningHome& home,
+                      const std::filesystem::path& data, Upkeep& upkeep) {
+  router.add(
+      {"GET", "/api/v1/manage/health"},
+      [health = std::make_shared<HealthRoutes>(home, data, upkeep)](
+          const http::ExchangePtr& exchange, const auto& /*values*/) { health->show(exchange); });
 }
 
 }  // namespace hearth::setup

@@ -6,6 +6,7 @@
 #include "nodes/common/http/router.hpp"
 #include "nodes/common/support/network/outside_port.hpp"
 
+#include <filesystem>
 #include <functional>
 #include <string>
 
@@ -41,5 +42,9 @@ using RouteAdder = std::function<void(http::Router&)>;
 /// Returns what adds /api/v1/manage to a router: to the local one, and to that of each login.
 /// openapi.json says who may use each route. Destroy them all after the loop has stopped.
 [[nodiscard]] RouteAdder manage_routes(const RunningHome& home, HomeSetup& setup, Upkeep& upkeep);
+
+/// Adds only /api/v1/manage/health, for a home whose owner does not look after it.
+void add_health_route(http::Router& router, const RunningHome& home,
+                      const std::filesystem::path& data, Upkeep& upkeep);
 
 }  // namespace hearth::setup

@@ -92,7 +92,7 @@ void Upkeep::take_release() {
     const auto text = fmt::format("Hearth {} is available, and this home runs {}: upgrade it",
                                   told.version, cli::version);
     logs::info("home.newer_release", text);
-    options_.warning(text);
+    options_.warning("newer", text);
   }
 }
 
@@ -123,14 +123,9 @@ void Upkeep::publish_status() {
   UpkeepStatus status{{},
                       state == ProgramState::replaced ? std::nullopt : newer_,
                       state == ProgramState::replaced && !options_.only_reports};
-  if (const auto check = program_problem()) {
+  const auto check = program_problem();
+  if (check) {
     status.problems.push_back(*check);
-    if (const auto& text = check->problems.front(); std::exchange(reported_, text) != text) {
-      logs::warning("home.program_changed", text);
-      options_.warning(text);
-    }
-  } else {
-    reported_.clear();
   }
   if (may_sleep_) {
     status.problems.push_back(
@@ -138,8 +133,19 @@ void Upkeep::publish_status() {
          {"the system refuses to stay awake while the home plays: install Hearth's polkit rule, or "
           "turn suspend off with `sudo systemctl mask sleep.target`"}});
   }
-  const std::lock_guard lock(mutex_);
-  status_ = std::move(status);
+  std::unique_lock lock(mutex_);
+  const auto before = std::exchange(status_, status);
+  lock.unlock();
+  if (const auto text = check ? check->problems.front() : "";
+      std::exchange(reported_, text) != text && check) {
+    logs::warning("home.program_changed", text);
+    options_.warning(check->name, text);
+  }
+  const auto problems = &HealthCheck::problems;
+  if (!std::ranges::equal(before.problems, status.problems, {}, problems, problems) ||
+      before.newer != status.newer) {
+    options_.changed();
+  }
 }
 
 void Upkeep::note_failed_start(const std::string& why) {

@@ -16,6 +16,7 @@ namespace hearth::setup {
 struct NewerRelease {
   std::string version;
   std::string site;  ///< The URL of the service's site.
+  friend bool operator==(const NewerRelease&, const NewerRelease&) = default;
 };
 
 struct UpkeepStatus {
@@ -40,7 +41,9 @@ class Upkeep final {
   struct Options {
     std::filesystem::path program;
     bool only_reports = false;  ///< A host program or a supervisor owns the process.
-    std::function<void(const std::string&)> warning;  ///< Hears each new finding once.
+    /// Hears each new finding once.
+    std::function<void(const std::string& check, const std::string& text)> warning;
+    std::function<void()> changed;  ///< Called when `status` has other problems or another release.
   };
 
   explicit Upkeep(Options options);

@@ -11,7 +11,11 @@
  *          library returns is never NULL.
  * Threads  Any thread may call any function, but nothing may overlap or follow hearth_home_destroy.
  *          Calls that change a home run one at a time. The library never calls your code. No
- *          function is async-signal-safe, and a home must not be used in the child of a fork.
+ *          function is async-signal-safe.
+ * Exit     You may destroy a home in an atexit handler or a global's destructor, or not at all:
+ *          exit stops what still runs, and waits up to ten seconds for that.
+ * Fork     A child that is forked while a home exists gets HEARTH_ERROR_STATE from every call, and
+ *          its hearth_home_destroy and exit leave that home alone.
  * Process  The library prints nothing and reads no configuration file of Hearth. It leaves signal
  *          handlers, resource limits, umask, locale and allocator alone. Its threads block all
  *          asynchronous signals. It starts and reaps child processes, so you may receive SIGCHLD.
@@ -49,7 +53,7 @@ enum hearth_error {
   HEARTH_ERROR_DENIED = -6,     /* File permissions, the server or a person refused. */
   HEARTH_ERROR_NETWORK = -7,    /* The server is unreachable or busy. Try again later. */
   HEARTH_ERROR_TIMEOUT = -8,    /* No event, answer or approval came in time. */
-  HEARTH_ERROR_DISK = -9,       /* The data folder is full, failing or damaged. */
+  HEARTH_ERROR_DISK = -9,       /* The data folder is full, failing, damaged or gone. */
   HEARTH_ERROR_RESOURCES = -10, /* Memory, threads or descriptors ran out. */
   HEARTH_ERROR_CANCELLED = -11  /* You cancelled the join or stopped the home. */
 };
@@ -69,28 +73,35 @@ int hearth_home_create(const char* data_dir, hearth_home** home);
 /* Sets a key of `hearth home` while the home does not run. A NULL value restores the default, and
  * commas separate the entries of a list. Options are not stored. The usual ones are:
  *
- *   home.name   The name that devices show. The default is the host name.
- *   home.http   HOST:PORT of the page and API, where port 0 picks a free one. The default is
- *               127.0.0.1:24370, or a free port if that is taken.
- *   home.manage "true" gives the owner the app's pages for health, folders, phones and backups.
- *               The default is "false". Only the library has this option.
+ *   home.name        The name that devices show. The default is the host name.
+ *   home.http        HOST:PORT of the page and API, where port 0 picks a free one. The default is
+ *                    127.0.0.1:24370, or a free port if that is taken.
+ *   home.manage      "true" gives the owner the app's pages for health, folders, phones and
+ *                    backups. The default is "false".
+ *   home.keep_awake  "false" lets the computer suspend during a play. The default is "true".
+ *   home.log_file    A file for the log, which holds no secret. At 1 MiB it replaces FILE.1.
  *
- * docs/configuration.md has the rest. node.data, home.media and log.* are not accepted. */
+ * Only the library has the last three. docs/configuration.md has the rest. node.data, home.media
+ * and log.* are not accepted. */
 int hearth_home_set_option(hearth_home* home, const char* key, const char* value);
 
 /* Adds a media folder, at any time. Adding it again does nothing. A new folder must exist, but one
- * that the home served at its last run may be on a drive that is unplugged.
+ * that the home served at its last run may be on a drive that is unplugged. If folders overlap,
+ * each file is listed once, in the outer one.
  *
  * A new handle has the folders of the last run. If you add folders before you have started the
- * home or removed one, they replace that list, as --media does. With home.manage, those that the
- * owner has added in the app stay. */
+ * home or removed one, they replace that list at the start, as --media does. With home.manage,
+ * those that the owner has added in the app stay. Any other change is stored at once. */
 int hearth_home_add_folder(hearth_home* home, const char* path);
 
 /* Removes a media folder and its items from the library, at any time. No file is deleted. */
 int hearth_home_remove_folder(hearth_home* home, const char* path);
 
 /* Starts a stopped or failed home, and blocks until it serves its stored library. The scan goes on
- * in the background. A joined home starts without a network too, and connects when it can. */
+ * in the background. A joined home starts without a network too, and connects when it can.
+ *
+ * A home that has failed because its data folder is gone gives HEARTH_ERROR_DISK until that is
+ * back. To begin a new home there, stop it first. */
 int hearth_home_start(hearth_home* home);
 
 /* Stops a running or failed home, and cancels a join. It cuts all streams, and returns when the
@@ -112,7 +123,12 @@ void hearth_home_destroy(hearth_home* home);
  * it are kept in DATA_DIR/manager, so `hearth pair CODE --data DATA_DIR/manager` admits a device.
  *
  * A running home restarts once it has joined, which cuts its open connections. It keeps its URLs,
- * item ids and personal data. A home joins once: after that, the result is HEARTH_ERROR_STATE. */
+ * item ids and personal data. A home that is in an account gives HEARTH_ERROR_STATE.
+ *
+ * A revoked home may join again, with the same account or another. If you pass the name of the
+ * account that it created, its manager admits it. It keeps its library, personal data and persons,
+ * but gets new keys. So its `id` and public address change, and every login, link, app password and
+ * share ends. */
 int hearth_home_join(hearth_home* home, const char* invitation, const char* new_account);
 
 /* Ends a join in progress. The final event tells whether it had already succeeded. */
@@ -129,7 +145,8 @@ enum hearth_state {
 enum hearth_membership {
   HEARTH_MEMBERSHIP_STANDALONE = 0,
   HEARTH_MEMBERSHIP_JOINING = 1,
-  HEARTH_MEMBERSHIP_JOINED = 2
+  HEARTH_MEMBERSHIP_JOINED = 2,
+  HEARTH_MEMBERSHIP_REVOKED = 3 /* Or its account was deleted. The warning "account" tells when. */
 };
 
 typedef struct hearth_status {
@@ -139,7 +156,7 @@ typedef struct hearth_status {
   const char* const* folders; /* Absolute paths. */
 
   /* The rest is zero or "" unless the home runs. */
-  int online;             /* Whether devices can reach it through a relay. */
+  int online;             /* Whether paired devices can reach it. Phones need HTTPS too. */
   int scanning;           /* Whether a scan is in progress. */
   uint64_t scan_done;     /* The files that the current or last scan has looked at. */
   uint64_t scan_total;    /* The files that it has found so far. */
@@ -163,7 +180,8 @@ enum hearth_event_type {
   HEARTH_EVENT_STOPPED = 2,
   /* The home has stopped by itself, as when its disk fails. You may start it again. */
   HEARTH_EVENT_ERROR = 3,
-  /* Something needs attention, such as a newer release, and the home goes on. */
+  /* Something needs attention, and the home goes on. `value` is a code, such as "backup". While the
+   * problem lasts, /api/v1/manage/health has a finding with that `check`. */
   HEARTH_EVENT_WARNING = 4,
   /* The scan at start, or one that was asked for, has ended. */
   HEARTH_EVENT_SCAN_FINISHED = 5,
@@ -179,11 +197,15 @@ enum hearth_event_type {
   HEARTH_EVENT_RECOVERY_KEY = 10,
   /* `value` is the account's name. `detail` has its words, which all its devices show alike. */
   HEARTH_EVENT_JOINED = 11,
-  /* The home is still standalone. You may join again. */
+  /* The home is as it was. You may join again. */
   HEARTH_EVENT_JOIN_FAILED = 12,
   /* The field `online` of a running home has changed. */
   HEARTH_EVENT_ONLINE = 13,
-  HEARTH_EVENT_OFFLINE = 14
+  HEARTH_EVENT_OFFLINE = 14,
+  /* The answer of the API's route in `value` may have changed, so fetch `url` + `value` again. It
+   * is /api/v1/manage/health, /api/v1/homes/ID/activity, /api/v1/homes/ID/logins, or
+   * /api/v1/https when the public address begins or ends. */
+  HEARTH_EVENT_CHANGED = 15
 };
 
 typedef struct hearth_event {
@@ -197,7 +219,8 @@ typedef struct hearth_event {
 
 /* Stores the oldest event or NULL in *event. You own the event, and it may outlive the home. Waits
  * up to `timeout_ms`, or without limit if that is negative, and then gives HEARTH_ERROR_TIMEOUT.
- * You need not read events: the queue keeps the newest 256. */
+ * You need not read events: the queue keeps 256. It drops those of scans first, and those of a join
+ * last. */
 int hearth_home_next_event(hearth_home* home, int timeout_ms, hearth_event** event);
 
 /* Frees an event with its strings. NULL is ignored. */

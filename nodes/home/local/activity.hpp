@@ -1,0 +1,48 @@
+#pragma once
+
+#include "actors/library/entries/stream_source.hpp"
+#include "messages/base/types.hpp"
+
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <mutex>
+#include <optional>
+#include <utility>
+#include <vector>
+
+namespace hearth::home {
+
+/// Activity knows who is playing, from the songs and films that are streamed. It keeps that only in
+/// memory, and keeps the item only of the owner. Any thread may call it.
+class Activity final {
+ public:
+  struct Play {
+    StreamViewer viewer;
+    ItemId item = {};  ///< Zero unless the owner plays.
+    std::string title = {};
+    friend bool operator==(const Play&, const Play&) = default;
+  };
+
+  /// The stream lasts as long as `content`. It replaces what the same viewer played before.
+  void note(const StreamSource& source, const std::shared_ptr<const void>& content);
+  /// Ends the plays that are over. Call it about every second. While `serves_dlna`, a stream
+  /// without a credential may be anybody's.
+  void review(Instant now, bool serves_dlna);
+  [[nodiscard]] std::vector<Play> plays() const;
+
+ private:
+  struct Entry {
+    Play play;
+    Millis linger{0};  ///< How long the player may go on without a stream.
+    std::vector<std::weak_ptr<const void>> streams;
+    std::optional<Instant> ends_at;  ///< Set when its last stream has closed.
+  };
+
+  mutable std::mutex mutex_;
+  /// Also by `StreamSource::asker`, because friends have no names here.
+  std::map<std::pair<StreamViewer, std::uint64_t>, Entry> entries_;
+  bool serves_dlna_ = true;
+};
+
+}  // namespace hearth::home
