@@ -64,6 +64,18 @@ test("the phone adds a person, a second folder and a backup", async () => {
   await mia.context().close();
 });
 
+test("the phone sees who is playing", async () => {
+  await go(own, "#/settings/activity");
+  await says(own, "Nobody is playing.");
+  const [home] = (await ask<Homes>(pc, "homes")).homes;
+  const [track] = (await ask<Page>(pc, `homes/${home?.id}/views/tracks`)).items;
+  assert.ok(track?.mediaUrl);
+  await pc.evaluate((url) => fetch(url).then((answer) => answer.status), track.mediaUrl);
+  await says(own, "This computer or a DLNA device");
+  await says(own, track.title);
+  await inspect(own, "activity");
+});
+
 test("the phone switches DLNA, and chooses what the family sees there", async () => {
   await go(own, "#/settings/dlna");
   await own.getByLabel("Show the library to TVs").check();

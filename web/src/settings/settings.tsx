@@ -16,6 +16,7 @@ import {
   mdiLinkVariant,
   mdiLogout,
   mdiMonitor,
+  mdiPlayNetwork,
   mdiPower,
   mdiRadioTower,
   mdiSwapVertical,
@@ -37,6 +38,7 @@ import { Button } from "../ui/controls";
 import { confirm } from "../ui/dialog";
 import { Heading, Loading } from "../ui/states";
 import { AccountPage } from "./account";
+import { ActivityPage } from "./activity";
 import { AutostartPage, StopButton } from "./autostart";
 import { BackupsPage } from "./backups";
 import { ConnectionPage } from "./connection";
@@ -181,6 +183,15 @@ const groups: Record<string, SettingsPage[]> = {
   ],
   [t("This home")]: [
     {
+      name: "activity",
+      title: t("Who is playing"),
+      about: t("Look before you switch the computer off"),
+      icon: mdiPlayNetwork,
+      needs: ["activity"],
+      needsHome: true,
+      Page: ActivityPage,
+    },
+    {
       name: "library",
       title: t("Folders and scan"),
       about: t("Add a disk, or see skipped files"),
@@ -314,7 +325,7 @@ function Content({ page }: { page: SettingsPage }) {
     const remedy =
       signedIn()?.kind === "person"
         ? t("Ask the home's owner.")
-        : page.needs?.includes("manage")
+        : page.needs?.some((need) => need === "manage" || need === "activity")
           ? t("The owner can, at the home's own address or on its computer.")
           : t("Open Hearth on the home's computer, or at a gateway.");
     return (
