@@ -1,8 +1,11 @@
 """Builds host programs against the packages and the tarball in bare roots. See README.md."""
 
 import contextlib
+import json
 import re
 import shutil
+import ssl
+import urllib.request
 from functools import partial
 from pathlib import Path
 
@@ -10,15 +13,17 @@ import host_program
 import network
 from built_files import debs, tarball
 from debian_root import SUITES, DebianRoot
+from edge_site import ADDRESSES, DOMAIN, create_edge_network, pebble
 from home_api import download
 from household import TRACK, Household
 from machine import Machine, eventually, run, step
 from outputs import upnp
 from parts import run_parts
+from suite import PATIENCE
 from two_lans import on_host
 
 TOOLS = ("g++", "make", "cmake", "pkgconf", "ca-certificates", "libnotify-dev",
-         "libcurl4-openssl-dev")
+         "libcurl4-openssl-dev", "python3")
 TREE = "/opt/hearth"
 # Linked into a host, this uses the system's libraries before and after Hearth has used its own.
 NEIGHBOURS = """
@@ -46,6 +51,34 @@ target_link_libraries(host hearth::home PkgConfig::SYSTEM)
 """
 
 
+class Phone:
+    """A browser in a friend's network, which signs in with the code that the example prints."""
+
+    def __init__(self, host, root):
+        host.type("phone")
+        self.origin, code = host.said(r"Code for a phone: (https://[^/]+)/\S+/(\w+)").groups()
+        self.opener = urllib.request.build_opener(
+            urllib.request.ProxyHandler({}), urllib.request.HTTPCookieProcessor(),
+            urllib.request.HTTPSHandler(context=ssl.create_default_context(cafile=root)))
+        self.call("session", {"invitation": code, "name": "Pixel"})
+        self.home = "homes/" + self.call("homes")["homes"][0]["id"]
+
+    def fetch(self, url, body=None):
+        request = urllib.request.Request(url, body and json.dumps(body).encode(),
+                                         {"Hearth-Page": "1", "Content-Type": "application/json"})
+        with on_host("guest"), self.opener.open(request, timeout=PATIENCE) as answer:
+            return answer.read()
+
+    def call(self, path, body=None):
+        return json.loads(self.fetch(f"{self.origin}/api/v1/{path}", body))
+
+    def play(self, host):
+        track = self.call(f"{self.home}/search?q=dawn")["items"][0]
+        assert self.fetch(track["mediaUrl"]) == TRACK.read_bytes()
+        host.said("Playing: owner Pixel Dawn")
+        return track["id"]
+
+
 class Integrator:
     def __init__(self, root):
         self.root, self.as_ann = root, root.add_user("ann")
@@ -55,10 +88,11 @@ class Integrator:
         (self.user.folder / "neighbours.cpp").write_text(NEIGHBOURS)
         (self.user.folder / "CMakeLists.txt").write_text(PROJECT)
 
-    def machine(self, host):
-        folder = Path("/home/ann", host)
+    def machine(self, host, name=None):
+        folder = Path("/home/ann", name or host)
         self.root.run("install", "--directory", "--owner=ann", folder)
-        return Machine(folder, self.root.path, network.enter(host) + self.as_ann)
+        return Machine(folder, self.root.path, network.enter(host) + self.as_ann,
+                       f"{TREE}/bin:/usr/bin:/bin")
 
     def shell(self, prefix, script):
         search = [f"PKG_CONFIG_PATH={prefix}/lib/pkgconfig", f"CMAKE_PREFIX_PATH={prefix}"]
@@ -104,6 +138,35 @@ class Integrator:
             self.shell(prefix, "rm -rf build; cmake -B build; cmake --build build")
             self.serve_tv("build/host")
 
+    def follow_python_example(self, prefix, authority):
+        name = Path(prefix).name
+        server, pc = self.machine("edge", f"server-{name}"), self.machine("home", f"pc-{name}")
+        root, (_, directory, _, own) = authority
+        shutil.copy(own, pc.folder / "ca.pem")
+        with contextlib.closing(server), host_program.PythonExample(
+                *pc.as_user, "python3", f"{prefix}/{host_program.PYTHON_EXAMPLE}", "data",
+                "../home/Music", f"home.acme_directory={directory}", "home.acme_ca=ca.pem") as host:
+            host.said(r"Open \S+")
+            with step("  The Python example joins a server, and a phone plays from elsewhere"):
+                invitation = server.start("serve", "--public", ADDRESSES["edge"], "--domain", DOMAIN,
+                                          until=r"(hearth://\S+)\n")[1]
+                host.type(f"join {invitation} ann")
+                host.said("the home is in the account ann")
+                phone = Phone(host, root)
+                track = phone.play(host)
+                phone.call(f"{phone.home}/playlists", {"name": "Mine", "items": [track]})
+            with step("  It is revoked, joins again, and the phone finds its playlist"):
+                pc.hearth("device", "revoke", phone.home.split("/")[1], "--yes", "--data",
+                          "data/manager")
+                host.said("Type `join INVITATION` to join again.")
+                host.type(f"join {invitation} ann")
+                host.said(".* its public address has changed, .*")
+                again = Phone(host, root)
+                assert again.origin != phone.origin and again.play(host) == track
+                playlist, = again.call(f"{again.home}/views/playlists")["items"]
+                entries = again.call(f"{again.home}/items?parent={playlist['id']}")["items"]
+                assert (playlist["title"], [each["id"] for each in entries]) == ("Mine", [track])
+
     def play_through_relay(self):
         machines = map(self.machine, ("server", "home", "laptop", "friend"))
         with Household(*machines) as household, self.running("build/host") as home:
@@ -126,17 +189,24 @@ def assert_glibc_2_35_suffices(tree):
 
 def embed(suite, work):
     root = DebianRoot(work / suite, suite, TOOLS)
-    network.create()
+    create_edge_network(work)
+    with pebble(work / "ca") as authority:
+        embed_in(root, authority)
+
+
+def embed_in(root, authority):
     integrator, tree = Integrator(root), root.path / TREE[1:]
     with step("The tarball needs only glibc 2.35"):
         tree.mkdir()
         run("tar", "-xf", tarball(), "--strip-components=1", "-C", tree)
         assert_glibc_2_35_suffices(tree)
     integrator.build_all(TREE)
+    integrator.follow_python_example(TREE, authority)
     with step("apt installs the packages in its place"):
         shutil.rmtree(tree)
         root.install_files(*debs("hearth", "libhearth-home1", "libhearth-home-dev"))
     integrator.build_all("/usr")
+    integrator.follow_python_example("/usr", authority)
     with step("  That host joins, and plays from behind NAT through a relay"):
         integrator.play_through_relay()
 

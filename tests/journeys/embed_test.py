@@ -60,7 +60,7 @@ def network_ports(home):
             if f"pid={home.pid}," in line and "127.0.0.1:" not in line]
 
 
-class EmbedTest(unittest.TestCase):
+class HostTest(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
         work = Path(cls.enterClassContext(tempfile.TemporaryDirectory(prefix="hearth-")))
@@ -87,6 +87,8 @@ class EmbedTest(unittest.TestCase):
             *self.pc.as_user, "LANG=C.UTF-8", "prlimit", "--nofile=1000:", "env",
             "--default-signal", *wrapper, self.host))
 
+
+class EmbedTest(HostTest):
     def stop(self, home):
         with timed("embed.stop_s", 1):
             home.call("stop")

@@ -2,6 +2,7 @@
 
 import contextlib
 import os
+import re
 import shlex
 import shutil
 import socket
@@ -11,19 +12,20 @@ from collections import namedtuple
 from pathlib import Path
 
 from home_api import HomeApi
-from machine import run
+from machine import eventually, run
 from suite import PATIENCE
 
 HOST_SOURCE = Path(__file__).with_name("embed_host.c")
 EXAMPLE = "share/doc/hearth/examples/embed.c"
+PYTHON_EXAMPLE = "share/doc/hearth/examples/host.py"
 # The numbers of hearth/home.h are repeated here, because they must never change.
 INVALID, STATE, NOT_FOUND, CONFLICT, DENIED, NETWORK = -2, -3, -4, -5, -6, -7
 TIMEOUT, DISK, RESOURCES, CANCELLED = -8, -9, -10, -11
 STATES = ("stopped", "running", "failed")
-MEMBERSHIPS = ("standalone", "joining", "joined")
+MEMBERSHIPS = ("standalone", "joining", "joined", "revoked")
 EVENTS = (None, "started", "stopped", "error", "warning", "scan_finished", "library_changed",
           "folder_missing", "folder_back", "pairing_code", "recovery_key", "joined", "join_failed",
-          "online", "offline")
+          "online", "offline", "changed")
 
 Event = namedtuple("Event", "type error lost value detail message")
 Status = namedtuple("Status", "state membership online files link folders")
@@ -58,6 +60,38 @@ def running_example(*command):
         yield HomeApi(link)
         rest = process.communicate(timeout=PATIENCE)[0]
         assert (process.returncode, rest) == (0, ""), (process.returncode, rest)
+
+
+class PythonExample:
+    """A context manager that runs host.py. It must end cleanly with its input."""
+
+    def __init__(self, *command):
+        self.output, self.read = tempfile.NamedTemporaryFile(), 0
+        self.process = subprocess.Popen(command, stdin=subprocess.PIPE, stdout=self.output,
+                                        stderr=self.output, text=True)
+
+    def __enter__(self):
+        return self
+
+    def __exit__(self, failure, *_):
+        with self.output:
+            self.process.communicate(timeout=PATIENCE)
+            if failure or self.process.returncode != 0:
+                print(Path(self.output.name).read_text())
+        assert failure or self.process.returncode == 0, self.process.returncode
+
+    def type(self, line):
+        print(line, file=self.process.stdin, flush=True)
+
+    def said(self, pattern):
+        """Waits for a line after the last one that was waited for, and returns the match."""
+        def found():
+            match = re.compile(pattern + "\n").search(Path(self.output.name).read_text(), self.read)
+            assert match, f"the example did not print {pattern}"
+            self.read = match.end()
+            return match
+
+        return eventually(found)
 
 
 @contextlib.contextmanager
@@ -102,8 +136,9 @@ class Home:
         kind, error, lost, *texts = self.call("event", PATIENCE * 1000)
         return Event(EVENTS[int(kind)], int(error), int(lost), *texts)
 
-    def wait_for(self, kind):
-        while (event := self.event()).type != kind:
+    def wait_for(self, kind, value=""):
+        """Skips to the next event of that type whose value ends with `value`."""
+        while (event := self.event()).type != kind or not event.value.endswith(value):
             assert not event.error, event
         return event
 

@@ -1,0 +1,118 @@
+"""Media folders that overlap: each file is listed once."""
+
+import json
+import os
+import shutil
+import unittest
+
+from access.family_site import make_song
+from cluster import MEDIA, wait_for
+from home.backup_site import HomeTest
+
+
+class OverlapTest(HomeTest):
+    def setUp(self):
+        super().setUp()
+        self.media = self.work / "Media"
+        self.kids = self.media / "Kids"
+        make_song(self.kids / "Rhymes/Rhyme.mp3", 300, title="Rhyme")
+        make_song(self.media / "Diary.mp3", 400, title="Diary")
+        self.link = self.work / "Link"
+        self.link.symlink_to(self.kids)
+
+    def serve(self, *folders, flags=("--standalone",)):
+        self.pc.up(*flags, *(word for each in folders for word in ("--media", each))).scanned()
+        return sorted(track["title"] for track in self.pc.view("tracks"))
+
+    def test_any_order_and_name_gives_each_file_once_under_its_old_id(self):
+        self.serve(self.kids)
+        rhyme, = self.pc.view("tracks")
+        for folders in ((self.kids, self.media), (self.media, self.link, self.kids / "Rhymes"),
+                        (self.link, self.kids, self.work / "Link/../Media")):
+            with self.subTest(folders=folders):
+                self.assertEqual(self.serve(*folders), ["Diary", "Rhyme"])
+                self.assertIn(rhyme["id"], [track["id"] for track in self.pc.view("tracks")])
+
+    def test_a_folder_that_the_outer_one_hides_is_served_by_itself(self):
+        hidden = self.kids.rename(self.media / ".kids")
+        self.assertEqual(self.serve(self.media, hidden), ["Diary", "Rhyme"])
+        hidden.rename(self.kids)
+        (self.media / ".hearthignore").write_text("Kids\n")
+        self.assertEqual(self.serve(self.media, self.kids), ["Diary", "Rhyme"])
+        (self.media / ".hearthignore").unlink()
+        (self.kids / ".ndignore").touch()
+        self.assertEqual(self.serve(self.media, self.kids), ["Diary", "Rhyme"])
+
+    def list_twice(self, flags):
+        """A `.nomedia` keeps the two folders apart, as all were in the previous release."""
+        today = self.pc.program
+        self.pc.program = os.environ.get("HEARTH_OLD_PROGRAM", today)
+        (self.kids / ".nomedia").touch()
+        self.assertEqual(self.serve(self.media, self.kids, flags=flags), ["Diary", "Rhyme", "Rhyme"])
+        (self.kids / ".nomedia").unlink()
+        self.pc.program = today
+
+    def walk(self, *names):
+        parent = ""
+        for name in names:
+            items = self.pc.call("GET", f"items?{parent}")["items"]
+            found = next(item["id"] for item in items if item["title"].startswith(name))
+            parent = f"parent={found}"
+        return found
+
+    def as_guest(self, path, cookie=""):
+        status, _, body = self.pc.at_public(f"/api/v1/{path}", cookie)
+        self.assertEqual(status, 200, body)
+        return [item["title"] for item in json.loads(body)["items"]]
+
+    def test_what_named_either_copy_reaches_the_one_item_and_no_more(self):
+        pc = self.pc
+        shutil.copy(MEDIA / "Films/Upright.mp4", self.kids)
+        flags = (*self.joining(), "--name", "Attic")
+        self.list_twice(flags)
+        ben = self.home("ben")
+        ben.run("account", "create", "ben", "--recovery-key-file", "key", *flags[:2])
+        pc.run("share", "create", "Attic:Kids", "--to", "ben", "--yes")
+        outer, inner = (self.walk(*top, "Rhymes", "Rhyme") for top in (("Media", "Kids"), ("Kids",)))
+        film = self.walk("Kids", "Upright")
+        for item in (inner, film):
+            pc.call("PUT", f"items/{item}/favourite")
+        for item in (outer, inner, inner):
+            pc.call("POST", f"items/{item}/plays")
+        playlist = pc.call("POST", "playlists", {"name": "Both", "items": [outer, inner]}, 201)
+        files = [pc.call("POST", "links", {"item": each, "originals": True}, 201)
+                 for each in (outer, inner, film)]
+        lists = [pc.call("POST", "links", {"item": each}, 201)["url"].rsplit("/", 1)[1]
+                 for each in (self.walk("Kids", "Rhymes"), playlist["id"])]
+        pc.call("POST", "persons", {"name": "Mia", "folders": [self.walk("Kids")]}, 201)
+        token = pc.call("POST", "logins/invitations", {"person": "Mia"}, 201)["url"].split("/")[-1]
+        head = pc.at_public("/api/v1/session", body={"invitation": token})[1]
+        mia = head["set-cookie"].split(";")[0].split("=")[1]
+
+        for _ in range(2):  # The second start has only what was stored.
+            self.assertEqual(self.serve(self.media, self.kids, flags=flags), ["Diary", "Rhyme"])
+            self.assertEqual(pc.personal(),
+                             {"Both": ["Rhyme"] * 2, "favourites": ["Upright", "Rhyme"]})
+            self.assertGreaterEqual(pc.call("GET", f"items/{outer}")["playCount"], 2)
+            self.assertEqual([pc.at_public(each["mediaUrl"])[0] for each in files], [200] * 3)
+            self.assertEqual([self.as_guest(f"shared/{each}/items") for each in lists],
+                             [["Rhyme"], ["Rhyme"] * 2])
+            self.assertEqual(self.as_guest(f"{pc.base}/views/tracks", mia), ["Rhyme"])
+            self.assertEqual(pc.call("GET", "persons")["persons"][0]["folders"], [self.walk("Kids")])
+            listed = wait_for("the share", lambda: ben.attempt("library", "ls", "--recursive").stdout)
+            self.assertEqual(("Rhyme" in listed, "Diary" in listed), (True, False))
+
+    def test_a_symlink_that_leads_elsewhere_now_gives_nobody_its_new_target(self):
+        self.serve(self.music, self.link)
+        self.pc.call("POST", "persons", {"name": "Mia", "folders": [self.walk("Link")]}, 201)
+        folder = self.pc.call("POST", "links", {"item": self.walk("Link")}, 201)["url"]
+        self.pc.stop()
+        self.link.unlink()
+        self.link.symlink_to(self.music)
+        self.assertNotIn("Rhyme", self.serve(self.music, self.link))
+        self.assertEqual(self.pc.at_public(f"/api/v1/shared/{folder.split('/')[-1]}/items")[0], 410)
+        self.assertTrue(self.pc.call("GET", "persons")["persons"][0]["lostFolders"])
+
+
+if __name__ == "__main__":
+    unittest.main()
