@@ -452,9 +452,7 @@ Result<LibraryAnswer> HomeMachine::answer_caller(const AccessCaller& caller,
 FoundStream HomeMachine::locate(const Result<AccessCaller>& caller, const StreamRequest& request,
                                 Instant now) const {
   const auto refusal = [](const Error& why) {
-    FoundStream found;
-    found.header.error = static_cast<std::uint16_t>(why.code);
-    return found;
+    return FoundStream{{static_cast<std::uint16_t>(why.code), {}, 0, 0, {}}, {}};
   };
   if (!caller) {
     return refusal(caller.error());
@@ -477,13 +475,15 @@ FoundStream HomeMachine::locate(const Result<AccessCaller>& caller, const Stream
   if (!linked) {
     return refusal(linked.error());
   }
-  auto unnarrowed = request;
-  unnarrowed.within.clear();
-  auto found = library_->find(unnarrowed, linked.value().scope_for(request.item),
-                              linked.value().knows_cards(), linked.value().approved());
+  auto asked = request;
+  asked.within.clear();
+  asked.item = survivor_of(request.item, library_->store());
+  const auto& open = linked.value();
+  auto found =
+      library_->find(asked, open.scope_for(asked.item), open.knows_cards(), open.approved());
   found.source.asker = id_hash(id.view());
   found.source.viewer = {.kind = StreamViewer::Kind::link, .share = link.value().name};
-  return PlaceGuard{library_->store(), withheld_by(link.value())}.admit(request, std::move(found));
+  return PlaceGuard{library_->store(), withheld_by(link.value())}.admit(asked, std::move(found));
 }
 
 ObjectRequests::Locate HomeMachine::object_locator(Instant now) const {

@@ -1,5 +1,6 @@
 #include "actors/library/links/linked_item.hpp"
 
+#include "actors/library/catalogue/merged_items.hpp"
 #include "actors/library/entries/film_files.hpp"
 #include "actors/library/entries/kept_pictures.hpp"
 #include "actors/library/entries/motion_photos.hpp"
@@ -75,9 +76,9 @@ bool LinkedItem::contains(const ItemId& item) const {
 
 Result<ItemsPage> LinkedItem::answer(const LibraryQuestion& question) const {
   if (const auto* show = std::get_if<ShowItem>(&question)) {
-    const auto& item = show->item == alias_ ? root_ : show->item;
+    const auto item = show->item == alias_ ? root_ : survivor_of(show->item, view_.store());
     auto page = contains(item) ? index_.show({item}, view_) : outside_the_link();
-    if (page) {
+    if (page && (show->item == alias_ || show->item == item)) {
       page.value().items.front().id = show->item;  // Keep the id asked for. It may be an alias.
     }
     return redacted(std::move(page));
