@@ -156,8 +156,7 @@ class Integrator:
                 track = phone.play(host)
                 phone.call(f"{phone.home}/playlists", {"name": "Mine", "items": [track]})
             with step("  It is revoked, joins again, and the phone finds its playlist"):
-                pc.hearth("device", "revoke", phone.home.split("/")[1], "--yes", "--data",
-                          "data/manager")
+                pc.hearth("device", "revoke", phone.home.split("/")[1], "--data", "data/manager")
                 host.said("Type `join INVITATION` to join again.")
                 host.type(f"join {invitation} ann")
                 host.said(".* its public address has changed, .*")

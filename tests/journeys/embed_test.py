@@ -87,6 +87,15 @@ class HostTest(unittest.TestCase):
             *self.pc.as_user, "LANG=C.UTF-8", "prlimit", "--nofile=1000:", "env",
             "--default-signal", *wrapper, self.host))
 
+    def overflow_and_stop(self, api):
+        """Returns the events that a full queue has kept."""
+        for _ in range(260):
+            wanted = api.call("rescan", "POST")["run"]
+            while api.call("scan")["finished"] < wanted:
+                pass
+        self.home.call("stop")
+        return [self.home.event() for _ in range(256)]
+
 
 class EmbedTest(HostTest):
     def stop(self, home):
@@ -269,13 +278,7 @@ class EmbedTest(HostTest):
         self.assertEqual(self.home.call("readable"), ["0"])
 
     def test_the_queue_keeps_the_newest_events(self):
-        api = self.home.start()
-        for _ in range(260):
-            wanted = api.call("rescan", "POST")["run"]
-            while api.call("scan")["finished"] < wanted:
-                pass
-        self.home.call("stop")
-        events = [self.home.event() for _ in range(256)]
+        events = self.overflow_and_stop(self.home.start())
         self.assertGreater(events[0].lost, 0)
         self.assertEqual((events[-1].type, events[-1].lost), ("stopped", 0))
 

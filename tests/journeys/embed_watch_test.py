@@ -243,13 +243,7 @@ class WatchTest(embed_test.HostTest):
         self.home.start()
         self.home.call("join", invitation, "ann")
         eventually(lambda: self.assertEqual(self.home.status().membership, "joined"))
-        api = HomeApi(self.home.status().link)
-        for _ in range(260):
-            wanted = api.call("rescan", "POST")["run"]
-            while api.call("scan")["finished"] < wanted:
-                pass
-        self.home.call("stop")
-        events = [self.home.event() for _ in range(256)]
+        events = self.overflow_and_stop(HomeApi(self.home.status().link))
         self.assertLessEqual({"recovery_key", "joined", "stopped"}, {each.type for each in events})
         self.assertGreater(sum(each.lost for each in events), 0)
 
