@@ -132,7 +132,7 @@ class PhonesTest(LanTest):
     def test_it_is_off_until_asked_for(self):
         page = Browser(self.start("--standalone", "--media", self.music, until=LINK)[1])
         self.assertFalse(is_open())
-        self.assertIn("--lan", self.pc.run("login", "invite", "--lan", code=1))
+        self.assertIn("home.lan=auto", self.pc.run("login", "invite", "--lan", code=1))
         self.assertEqual(page.call("PUT", "lan", {"enabled": True}),
                          {"enabled": True, "url": ORIGIN})
         self.start()
