@@ -9,7 +9,6 @@ import csv
 import json
 import os
 import re
-import shutil
 import subprocess
 import tomllib
 from urllib.parse import urlsplit
@@ -153,7 +152,8 @@ class Week:
         rehearsal = ("cluster", "retire", HOSTS["three"], "--dry-run")
         assert_refused(self.olga, *rehearsal, "--root", leaving, code=AUTH, saying="root")
         self.olga.hearth(*rehearsal, *self.root)
-        self.olga.hearth("invite", "--replace")
+        exporter = self.servers.running["three"]  # Only it knows the new invitation.
+        self.servers.invitation = exporter.hearth("invite", "--replace").strip()
         first, *others = (tomllib.loads(server.hearth("config", "show", "serve"))["service"]
                           for server in self.servers.running.values())
         assert first["domain"] == f"{DOMAIN}:443" and all(each == first for each in others), first
@@ -248,7 +248,7 @@ class Week:
         eventually(both_play)
         newcomer = self.servers.machine("newcomer", "stranger")
         assert_refused(newcomer, "account", "create", "Annika", "--recovery-key-file", "key",
-                       "--join", self.olga.hearth("invite").strip(), code=CONFLICT, saying="name")
+                       "--join", self.servers.invitation, code=CONFLICT, saying="name")
 
     @step("No server's log or event names a household or a link")
     def search_the_servers(self):
@@ -264,7 +264,6 @@ class Week:
     def restore(self):
         before = self.history()
         (self.servers.offline / "root-3.key").replace(self.servers.offline / "root-1.key")
-        shutil.copy(self.olga.folder / DATA / "server/cluster.toml", self.servers.offline)
         self.servers.export()
         self.servers.lose_all()
         self.servers.restore()
