@@ -1,7 +1,8 @@
 # Each *_test.py is a quick journey. `./dev journey` runs the others: see README.md.
 set(environment
   "HEARTH_PROGRAM=$<TARGET_FILE:hearth>" "HEARTH_MEDIA=${CMAKE_BINARY_DIR}/demo-media"
-  "PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/system" PYTHONDONTWRITEBYTECODE=1)
+  "PYTHONPATH=${CMAKE_CURRENT_SOURCE_DIR}:${CMAKE_SOURCE_DIR}/tests/system"
+  PYTHONDONTWRITEBYTECODE=1)
 add_custom_target(journeys_tests DEPENDS hearth hearth-drill hearth-home drawn-host)
 
 # Through host_program.py, embed.py and embed_test.py build this against an installation. It is
@@ -10,13 +11,14 @@ add_library(embed_host OBJECT embed_host.c)
 target_link_libraries(embed_host PRIVATE hearth-home hearth_warnings)
 
 # embed_drawn_test.py runs it, also from the build with sanitizers.
-add_executable(drawn-host drawn_host.cpp)
+add_executable(drawn-host ../nodes/home/embed/drawn_host.cpp)
 target_link_libraries(drawn-host PRIVATE hearth-home hearth_warnings)
 set_target_properties(drawn-host PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}")
 
-foreach(stem IN ITEMS household_test prefix_test standalone_test embed_test embed_drawn_test
-    embed_watch_test paths_test)
-  set(command "${Python3_EXECUTABLE}" "${CMAKE_CURRENT_SOURCE_DIR}/${stem}.py")
+foreach(test IN ITEMS household_test prefix_test standalone_test hosts/embed_test
+    hosts/embed_drawn_test hosts/embed_watch_test paths_test)
+  cmake_path(GET test FILENAME stem)
+  set(command "${Python3_EXECUTABLE}" "${CMAKE_CURRENT_SOURCE_DIR}/${test}.py")
   if(NOT stem STREQUAL paths_test)  # It makes its own namespaces.
     set(command "${CMAKE_SOURCE_DIR}/tests/system/own_loopback.sh" ${command} -v)
   endif()

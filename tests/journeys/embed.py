@@ -148,7 +148,8 @@ class Integrator:
                 "../home/Music", f"home.acme_directory={directory}", "home.acme_ca=ca.pem") as host:
             host.said(r"Open \S+")
             with step("  The Python example joins a server, and a phone plays from elsewhere"):
-                invitation = server.start("serve", "--public", ADDRESSES["edge"], "--domain", DOMAIN,
+                invitation = server.start("serve", "--public", ADDRESSES["edge"],
+                                          "--domain", DOMAIN,
                                           until=r"(hearth://\S+)\n")[1]
                 host.type(f"join {invitation} ann")
                 host.said("the home is in the account ann")

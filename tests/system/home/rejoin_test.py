@@ -16,7 +16,8 @@ SLOW_STAT = b"""#include <errno.h>
 #include <unistd.h>
 int stat(const char* path, struct stat* status) {
   static int calls;
-  if (strstr(path, "/log/") && access(SLOW, F_OK) == 0 && sleep(2) == 0 && ++calls % 2 == 1)
+  const unsigned slow_s = 2;
+  if (strstr(path, "/log/") && access(SLOW, F_OK) == 0 && sleep(slow_s) == 0 && ++calls % 2 == 1)
     return errno = EIO, -1;
   return fstatat(AT_FDCWD, path, status, 0);
 }"""
@@ -60,7 +61,8 @@ class VanishedFolderTest(HomeTest):
         pc.data.rename(self.work / "trash")
         pc.data.mkdir()
         self.assert_fails_at_a_change(pc)
-        self.assertEqual(pc.up("--standalone", "--media", self.music).scanned().view("playlists"), [])
+        self.assertEqual(pc.up("--standalone", "--media", self.music).scanned().view("playlists"),
+                         [])
 
     def test_a_slow_disk_is_not_taken_for_a_deleted_folder(self):
         slow, shim = self.work / "slow", self.work / "slow.so"

@@ -48,7 +48,8 @@ class OverlapTest(HomeTest):
         today = self.pc.program
         self.pc.program = os.environ.get("HEARTH_OLD_PROGRAM", today)
         (self.kids / ".nomedia").touch()
-        self.assertEqual(self.serve(self.media, self.kids, flags=flags), ["Diary", "Rhyme", "Rhyme"])
+        self.assertEqual(self.serve(self.media, self.kids, flags=flags),
+                         ["Diary", "Rhyme", "Rhyme"])
         (self.kids / ".nomedia").unlink()
         self.pc.program = today
 
@@ -73,7 +74,8 @@ class OverlapTest(HomeTest):
         ben = self.home("ben")
         ben.run("account", "create", "ben", "--recovery-key-file", "key", *flags[:2])
         pc.run("share", "create", "Attic:Kids", "--to", "ben", "--yes")
-        outer, inner = (self.walk(*top, "Rhymes", "Rhyme") for top in (("Media", "Kids"), ("Kids",)))
+        outer, inner = (self.walk(*top, "Rhymes", "Rhyme")
+                        for top in (("Media", "Kids"), ("Kids",)))
         film = self.walk("Kids", "Upright")
         for item in (inner, film):
             pc.call("PUT", f"items/{item}/favourite")
@@ -98,8 +100,10 @@ class OverlapTest(HomeTest):
             self.assertEqual([self.as_guest(f"shared/{each}/items") for each in lists],
                              [["Rhyme"], ["Rhyme"] * 2])
             self.assertEqual(self.as_guest(f"{pc.base}/views/tracks", mia), ["Rhyme"])
-            self.assertEqual(pc.call("GET", "persons")["persons"][0]["folders"], [self.walk("Kids")])
-            listed = wait_for("the share", lambda: ben.attempt("library", "ls", "--recursive").stdout)
+            self.assertEqual(pc.call("GET", "persons")["persons"][0]["folders"],
+                             [self.walk("Kids")])
+            listed = wait_for("the share",
+                              lambda: ben.attempt("library", "ls", "--recursive").stdout)
             self.assertEqual(("Rhyme" in listed, "Diary" in listed), (True, False))
 
     def test_a_symlink_that_leads_elsewhere_now_gives_nobody_its_new_target(self):

@@ -29,7 +29,7 @@ def run_host(folder, argument, invitation=""):
           subprocess.Popen([HOST, argument], cwd=folder, env=environment, stdout=output,
                            stderr=output, start_new_session=True) as host):
         try:
-            host.wait(2 * PATIENCE)  # The host itself waits PATIENCE for a child.
+            host.wait(PATIENCE * 2)  # The host itself waits PATIENCE for a child.
         finally:
             with contextlib.suppress(ProcessLookupError):
                 os.killpg(host.pid, signal.SIGKILL)

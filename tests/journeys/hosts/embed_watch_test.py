@@ -105,10 +105,12 @@ class WatchTest(embed_test.HostTest):
         download(link["mediaUrl"])
         download(track["mediaUrl"])
         item = {"id": track["id"], "title": "Dawn"}
-        plays = [{"kind": "local", "item": item}, {"kind": "owner", "device": "Pixel", "item": item},
+        plays = [{"kind": "local", "item": item},
+                 {"kind": "owner", "device": "Pixel", "item": item},
                  {"kind": "person", "person": "Mia", "device": "Pixel"},
                  {"kind": "link", "share": link["title"]}]
-        self.assertEqual([api.call("activity")["plays"], own.call("activity")["plays"]], [plays] * 2)
+        self.assertEqual([api.call("activity")["plays"], own.call("activity")["plays"]],
+                         [plays] * 2)
         self.assert_refused(403, mia.call, "activity")
         while api.call("activity")["plays"]:
             self.home.wait_for("changed", f"/api/v1/homes/{api.home}/activity")
