@@ -91,7 +91,7 @@ Result<void> show(const ConfigFlags& flags) {
   if (flags.json) {
     fmt::print("{}\n", json_object(json));
   }
-  return {};
+  return logs::check(log_options(flags.role, settings.value()));
 }
 
 void add_config_command(CLI::App& group, Invocation& invocation, const std::string& name,

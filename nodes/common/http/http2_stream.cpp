@@ -40,7 +40,7 @@ void Http2Request::add_field(std::string_view name, std::string_view value) {
 
 void Http2Request::add_body(std::string_view bytes) {
   if (!refusal_ && body_bytes() + bytes.size() > body_bytes_max_) {
-    refusal_ = Refusal{413, "body_too_large", "The request's body is too large."};
+    refusal_ = body_over_limit(body_bytes_max_);
   }
   request_.body.append(refusal_ ? std::string_view() : bytes);
 }

@@ -20,9 +20,9 @@ using Parser = beast_http::request_parser<beast_http::string_body>;
 constexpr std::string_view line_end = "\r\n";
 constexpr std::string_view head_end = "\r\n\r\n";
 
-Refusal refusal_of(const boost::system::error_code& error) {
+Refusal refusal_of(const boost::system::error_code& error, std::size_t body_bytes_max) {
   if (error == beast_http::error::body_limit) {
-    return {413, "body_too_large", "The request's body is too large."};
+    return body_over_limit(body_bytes_max);
   }
   if (error == beast_http::error::header_limit) {
     return head_too_large();
@@ -35,6 +35,11 @@ Refusal refusal_of(const boost::system::error_code& error) {
 Refusal head_too_large() {
   return {431, "head_too_large",
           "The request's head is too large: delete this site's cookies in the browser."};
+}
+
+Refusal body_over_limit(std::size_t bytes_max) {
+  return {413, "body_too_large",
+          "The request's body is too large: send at most " + std::to_string(bytes_max) + " bytes."};
 }
 
 Refusal query_too_long() {
@@ -119,7 +124,7 @@ class RequestReader::Impl {
     boost::system::error_code error;
     const auto used = parser_->put(boost::asio::buffer(buffer_.data(), size), error);
     if (error && error != beast_http::error::need_more) {
-      return refusal_of(error);
+      return refusal_of(error, body_bytes_max_);
     }
     if (used != size || !parser_->is_header_done()) {
       return Refusal{400, "request_malformed", "The head has no clear end."};
@@ -160,7 +165,7 @@ class RequestReader::Impl {
       buffer_.erase(0, parser_->put(boost::asio::buffer(buffer_), error));
     }
     if (error && error != beast_http::error::need_more) {
-      return refusal_of(error);
+      return refusal_of(error, body_bytes_max_);
     }
     if (!parser_->is_done()) {
       // What the parser leaves here is the begin of a chunk's head or of the trailers.

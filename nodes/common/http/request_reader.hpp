@@ -22,6 +22,7 @@ struct Refusal {
 /// The answer to a query that is longer than the head and the body may be together.
 [[nodiscard]] Refusal query_too_long();
 [[nodiscard]] Refusal head_too_large();
+[[nodiscard]] Refusal body_over_limit(std::size_t bytes_max);
 
 struct NeedMore {};
 
