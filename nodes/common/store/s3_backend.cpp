@@ -54,8 +54,10 @@ Error refusal_of(long status, const std::string& code) {
           "BadDigest", "XAmzContentSHA256Mismatch"})) {
     return error(ErrorCode::overloaded, "the store is failing or overloaded: try again later");
   }
-  if (status / 100 == 3 || is({"AuthorizationHeaderMalformed"})) {
-    return error(ErrorCode::not_readable, "set AWS_REGION and the endpoint to those of the bucket");
+  if (status / 100 == 3 || is({"AuthorizationHeaderMalformed", "InvalidRegionName"})) {
+    return error(ErrorCode::not_readable,
+                 "set AWS_REGION and the endpoint to those of the bucket; for Cloudflare R2, the "
+                 "region is auto");
   }
   if (is({"RequestTimeTooSkewed"})) {
     return error(ErrorCode::not_allowed, "set the clock of this machine");

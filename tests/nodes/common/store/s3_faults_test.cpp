@@ -196,6 +196,16 @@ TEST(S3Faults, ARefusalIsNotRepeatedAndQuotesNoCredential) {
   }
 }
 
+TEST(S3Faults, AWrongRegionIsNamed) {
+  for (const auto* code : {"AuthorizationHeaderMalformed", "InvalidRegionName"}) {
+    ScriptedS3 s3({failure(400, code)});
+    const auto done = store_at(s3.endpoint())->put("k", bytes_of("x"), {});
+    ASSERT_FALSE(done);
+    EXPECT_THAT(done.error().detail, HasSubstr("AWS_REGION"));
+    EXPECT_THAT(done.error().detail, HasSubstr("auto"));
+  }
+}
+
 TEST(S3Faults, ABodyThatBreaksOffIsFetchedAgainFromItsStart) {
   const auto whole = object("abcdef", "abcdef");
   ScriptedS3 s3({whole.substr(0, whole.size() - 2), whole});
