@@ -24,7 +24,10 @@ void RetrySchedule::fail(FailureKind kind, WallTime now, std::uint32_t chance,
   if (kind == FailureKind::unreachable) {
     pause = grown(2s, 2, outages++, 30min);
   } else if (kind == FailureKind::refused) {
-    pause = grown(3s, 8, refusals++, 6h);
+    // While one server is down, some validations fail by chance, so the pause soon grows only by a
+    // quarter of an hour. Let's Encrypt allows five failures an hour.
+    const Millis longest = std::min<Millis>(15min * (std::max(refusals, 2U) - 1), 6h);
+    pause = grown(3s, 8, refusals++, longest);
   } else if (kind == FailureKind::rate_limited) {
     pause = grown(1min, 4, refusals++, 12h);
   }

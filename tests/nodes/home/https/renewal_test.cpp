@@ -29,8 +29,18 @@ int attempts_within(Millis span, FailureKind kind) {
 
 TEST(RetrySchedule, StaysWithinFiveFailedValidationsAnHour) {
   EXPECT_EQ(attempts_within(1h, FailureKind::refused), 5);
-  EXPECT_LE(attempts_within(24h, FailureKind::refused), 10);
+  EXPECT_LE(attempts_within(24h, FailureKind::refused), 20);
+  EXPECT_LE(attempts_within(days(30), FailureKind::refused), 140) << "four a day in the end";
   EXPECT_LE(attempts_within(24h, FailureKind::rate_limited), 8);
+}
+
+// With one of three servers down, six failures in a row happen to one home in 729.
+TEST(RetrySchedule, AFewFailedValidationsPauseForNoHours) {
+  RetrySchedule schedule;
+  for (int failure = 0; failure < 6; ++failure) {
+    schedule.fail(FailureKind::refused, noon, 0);
+  }
+  EXPECT_LE(schedule.retry_at, noon + 1h);
 }
 
 TEST(RetrySchedule, RetriesAnOutageSoonAndThenEveryHalfHour) {
