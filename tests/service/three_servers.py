@@ -6,15 +6,21 @@ the settings and configuration files that the guide shows.
                         edge  two three monitor ca
                            +---+----+----+  the private network
 
-A folder stands for the bucket, openssl for certbot, and this file for systemd.
+A folder stands for the bucket, openssl for certbot, a shell for ssh, and this file for systemd. The
+servers share one /etc/hearth.
 """
 
 import contextlib
 import http.server
 import json
+import os
 import re
 import shlex
 import shutil
+import socket
+import ssl
+import stat
+import textwrap
 import threading
 import time
 import urllib.parse
@@ -25,6 +31,7 @@ from edge_site import DOMAIN, set_addresses
 from household import DATA, MEDIA, TRACK
 from machine import SOURCE, eventually, run, step
 from service_phones import NO_POWER
+from suite import PATIENCE
 from two_lans import on_host
 from years_servers import HOSTS, Servers
 
@@ -175,9 +182,7 @@ class Service:
             set_addresses(name, self.records)
         self.export("two")
         self.export("three")
-        run("openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256",
-            "-noenc", "-subj", "/CN=site", "-addext", f"subjectAltName=DNS:{DOMAIN}",
-            "-keyout", self.etc / "site.pem", "-out", self.etc / "site.pem")
+        self.renew()
 
         def is_content():
             for server in self.servers.running.values():
@@ -185,6 +190,38 @@ class Service:
                 assert printed.endswith("1 may fail\n") and printed in GUIDE, printed
 
         eventually(is_content)
+
+    def renew(self, down="", code=0):
+        """Makes a certificate, and runs the guide's hook. The server at `down` does not answer."""
+        live, tools = self.work / "live", self.work / "hook"
+        for folder in (live, tools):
+            folder.mkdir(exist_ok=True)
+        run("openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256",
+            "-noenc", "-subj", "/CN=site", "-addext", f"subjectAltName=DNS:{DOMAIN}",
+            "-keyout", live / "privkey.pem", "-out", live / "fullchain.pem")
+        hook = textwrap.dedent(re.search(r"(?m)^    #!/bin/sh\n(    .*\n)+", GUIDE)[0])
+        (tools / "ssh").write_text(
+            f'#!/bin/sh\n[ "$1" != "{down}" ] || exit 255\nshift\nexec sh -c "$*"\n')
+        (tools / "ssh").chmod(0o700)
+        run("env", f"PATH={tools}:/usr/bin:/bin", "sh", "-c", replaced(hook, {
+            "/etc/letsencrypt/live/homes.example.net": live, "/etc/hearth": self.etc,
+            "chown hearth": f"chown {os.getuid()}"}), code=code)
+        assert stat.S_IMODE((self.etc / "site.pem").stat().st_mode) == 0o600
+
+        def all_serve_it():
+            context = ssl.create_default_context(cafile=live / "fullchain.pem")
+            for address in HOSTS.values():
+                try:
+                    with on_host("guest"), socket.create_connection((address, 443), PATIENCE) as tcp:
+                        context.wrap_socket(tcp, server_hostname=DOMAIN).close()
+                except OSError as error:
+                    raise AssertionError(f"{address}: {error}") from error
+
+        eventually(all_serve_it)
+
+    @step("A renewal replaces the certificate, and its hook fails if a server is down")
+    def renew_again(self):
+        self.renew(down=PRIVATE["two"], code=1)
 
     @step("A home with one tone gives the probe its link")
     def make_link(self):
@@ -206,7 +243,7 @@ class Service:
                 replaced(text, {"LABEL.homes.example.net": host, "PATH": path}))
         for command in (("prometheus", "--config.file=prometheus.yml", "--storage.tsdb.path=data"),
                         ("prometheus-alertmanager", "--config.file=alertmanager.yml",
-                         "--storage.path=alerts", "--cluster.listen-address="),
+                         "--storage.path=alerts", *re.search(r'ARGS="(.*)"', GUIDE)[1].split()),
                         ("env", f"SSL_CERT_FILE={self.servers.root}",
                          "prometheus-blackbox-exporter",
                          "--config.file=/etc/prometheus/blackbox.yml")):
@@ -292,7 +329,7 @@ def run_three_servers(work):
     with Servers(work) as servers:
         create_private_network()
         service = Service(servers)
-        for part in (service.grow, service.spread, service.make_link, service.monitor,
-                     service.reboot, service.cut_power, service.crash, service.close_edges,
-                     service.revoke):
+        for part in (service.grow, service.spread, service.renew_again, service.make_link,
+                     service.monitor, service.reboot, service.cut_power, service.crash,
+                     service.close_edges, service.revoke):
             part()
