@@ -90,6 +90,7 @@ hearth_layer(machines FOLDER actors
     library/works/album_credits.cpp library/works/album_editions.cpp library/works/film_cards.cpp
     library/works/film_work.cpp library/works/photo_copies.cpp library/works/recording.cpp
     library/works/recording_index.cpp library/works/split_images.cpp
+    library/catalogue/outdated_names.cpp library/catalogue/relocation.cpp
     link/authorization.cpp link/channel_machine.cpp link/data_pool_machine.cpp link/data_preface.cpp
     link/detour_policy.cpp link/dial_plan.cpp link/failure_detector.cpp link/frame_sender.cpp
     link/inbound_table.cpp link/keep_alive.cpp link/link_frames.cpp link/link_machine.cpp
@@ -215,6 +216,7 @@ hearth_layer(machines FOLDER actors
     library/works/album_credits.hpp library/works/album_editions.hpp library/works/film_cards.hpp
     library/works/film_work.hpp library/works/import_limits.hpp library/works/photo_copies.hpp
     library/works/likeness.hpp
+    library/catalogue/outdated_names.hpp library/catalogue/relocation.hpp
     library/works/recording.hpp library/works/recording_index.hpp library/works/split_images.hpp
     link/authorization.hpp link/channel_machine.hpp link/data_pool_machine.hpp link/data_preface.hpp
     link/data_pool_ports.hpp

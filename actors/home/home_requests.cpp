@@ -463,6 +463,7 @@ FoundStream HomeMachine::locate(const Result<AccessCaller>& caller, const Stream
     auto found = library_->find(request, scope);
     found.source.asker = id_hash(caller.value().personal_account().view());
     found.source.may_use_preview = caller.value().rights.is_household();
+    found.source.may_name_drive = caller.value().rights.is_household() && scope.is_all();
     found.source.viewer =
         viewer_of(caller.value(), device_name(caller.value()), scope, found.source);
     return guard_for(caller.value(), now).admit(request, std::move(found));

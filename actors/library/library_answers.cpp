@@ -418,7 +418,7 @@ FoundStream LibraryMachine::find(const StreamRequest& request, const LibraryScop
     return {refusal(ErrorCode::item_unknown), {}};
   }
   if (item.context.is_unavailable) {
-    return {refusal(ErrorCode::item_unavailable), {}};
+    return {refusal(ErrorCode::item_unavailable), file_source(entry, item)};
   }
   if (!request.version.is_zero() && request.version != item.version) {
     return {refusal(ErrorCode::item_changed), {}};

@@ -21,6 +21,7 @@ struct DiskState {
   /// the media folder or lies in it. Otherwise zero.
   std::uint16_t mount_bytes = 0;
   bool is_linked = false;  ///< The path leads through a symlinked folder.
+  std::uint8_t links = 0;  ///< A file's count of hard links, up to 255. Zero if it has only one.
   /// A hash of the state of the NFO, XMP, JSON and exclusion files that bear on a file.
   std::uint32_t sidecars = 0;
   friend bool operator==(const DiskState&, const DiskState&) = default;

@@ -87,6 +87,7 @@ void Codec<CatalogueEntry>::write(Wire::Builder to, const CatalogueEntry& from) 
   to.setDiskKey(from.disk.key);
   to.setMountBytes(from.disk.mount_bytes);
   to.setIsLinked(from.disk.is_linked);
+  to.setLinks(from.disk.links);
   to.setSound(from.sound);
   to.setProof(from.proof);
   to.setSidecars(from.disk.sidecars);
@@ -112,7 +113,7 @@ CatalogueEntry Codec<CatalogueEntry>::read(Wire::Reader from, FieldReader& in) {
       .probe_version = from.getProbeVersion(),
       .fingerprint = from.getFingerprint(),
       .disk = {from.getCtimeNs(), from.getDiskKey(), from.getMountBytes(), from.getIsLinked(),
-               from.getSidecars()},
+               from.getLinks(), from.getSidecars()},
       .sound = from.getSound(),
       .proof = from.getProof(),
       .series = Codec<SeriesFolder>::read(from.getSeries(), in),

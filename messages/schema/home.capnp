@@ -220,6 +220,7 @@ struct CatalogueEntry $Codec.handWritten {
   series @17 :Library.SeriesFolder;
   cue @18 :Library.CueSheet;
   proof @19 :UInt32;
+  links @20 :UInt8;
 }
 
 struct ItemAdded {

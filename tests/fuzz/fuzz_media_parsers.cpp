@@ -41,6 +41,9 @@ int test_one_input(const std::uint8_t* data, std::size_t size) {
     const auto sent = home::encode_probe_answer(home::parse_description(extension, text));
     HEARTH_CHECK(static_cast<bool>(home::decode_probe_answer(sent)));
   }
+  for (const auto& chapter : home::parse_media_markers(text)) {
+    HEARTH_CHECK(chapter.start_ms < UINT64_MAX / 2);
+  }
   // Any path gives a role and valid texts.
   const auto path = text.substr(0, 400);
   home::Item video;

@@ -23,6 +23,11 @@ bool has_embedded_art(const CatalogueEntry& entry) {
   return !entry.item.art_extension.empty() && entry.art_path.empty();
 }
 
+/// Releases up to 0.9 took OverDrive's chapters for keywords. Only those files are read again.
+bool has_unread_chapters(const StoredEntry& entry) {
+  return entry.kind == ItemKind::audio && entry.keywords().contains("<Markers>");
+}
+
 /// It differs from the id of the place, which an item that has moved away may still have.
 ItemId rejection_id(std::string_view folder, const std::string& path) {
   return item_id_of(folder, path + '/');
@@ -446,7 +451,8 @@ std::vector<std::pair<ItemId, KnownFile>> CatalogueMachine::known(const ScanScop
         store_.place_id(slot),
         KnownFile{entry.size, entry.mtime_ns, entry.inode, entry.disk, entry.id,
                   paths_hash({&store_.text(entry.art_path), 1}),
-                  entry.lists ? paths_hash(entry.lists->subtitle_paths) : 0, entry.probe_version,
+                  entry.lists ? paths_hash(entry.lists->subtitle_paths) : 0,
+                  has_unread_chapters(entry) ? 0 : entry.probe_version,
                   entry.art_extension != TextId::empty && entry.art_path == TextId::empty, false,
                   entry.kind == ItemKind::video, entry.fingerprint, entry.proof != 0});
   }

@@ -2,8 +2,9 @@
 
 #include "actors/library/catalogue/better_copies.hpp"
 #include "actors/library/catalogue/moved_files.hpp"
+#include "actors/library/catalogue/outdated_names.hpp"
+#include "actors/library/catalogue/relocation.hpp"
 #include "actors/library/names/legacy_text.hpp"
-#include "actors/library/names/stable_hash.hpp"
 #include "actors/library/names/text_folding.hpp"
 #include "messages/base/limits.hpp"
 
@@ -25,45 +26,6 @@ bool is_visible_change(const CatalogueEntry& before, const CatalogueEntry& after
   return before.item.version != after.item.version || before.art_path != after.art_path ||
          before.subtitle_paths != after.subtitle_paths ||
          (before.disk.sidecars != after.disk.sidecars && before.item != after.item);
-}
-
-/// Whether the media folder `former` is now at the path `folder`: more than half of its files are
-/// in `layout`, the sorted (path, size) hashes of `folder`. If so, moves its entries there.
-bool relocate(const std::string& former, const std::string& folder,
-              const std::vector<std::uint64_t>& layout, const CatalogueMachine& catalogue,
-              const WriteEvent& write) {
-  const auto& store = catalogue.store();
-  const auto slots = catalogue.slots_in({former});
-  std::size_t files = 0;
-  std::size_t found = 0;
-  for (const auto slot : slots) {
-    if (!store.at(slot).is_folder()) {
-      ++files;
-      found +=
-          std::ranges::binary_search(layout, stable_hash(store.path(slot), store.at(slot).size))
-              ? 1U
-              : 0U;
-    }
-  }
-  if (2 * found <= files) {
-    return false;
-  }
-  for (const auto slot : slots) {
-    auto entry = store.entry(slot);
-    // If half or more of the files in `folder` are new, the media folder itself does not keep its
-    // id. Otherwise a share of the old folder would expose the new files.
-    if (entry.path.empty() && 2 * found <= layout.size()) {
-      continue;
-    }
-    entry.folder = folder;
-    auto& mount = entry.disk.mount_bytes;
-    mount = static_cast<std::uint16_t>(mount == 0 ? 0 : mount - former.size() + folder.size());
-    if (entry.path.empty()) {
-      entry.item.title = display_name(split_path(folder).second);
-    }
-    write(ItemChanged{std::move(entry)});
-  }
-  return true;
 }
 
 /// Extends `scope` to each ancestor folder whose inode changed, because only a scan of all its
@@ -235,14 +197,26 @@ void LibraryScan::take(const ScanInput& input, ScanStep& step) {
     }
   } else if (const auto* stalled = std::get_if<FolderStalled>(&input);
              stalled != nullptr && folders_.contains(stalled->folder)) {
-    auto& folder = folders_[stalled->folder];
-    folder.is_stalled = stalled->is_stalled;
+    on(*stalled, step);
+  }
+  advance(step);
+}
+
+void LibraryScan::on(const FolderStalled& stalled, ScanStep& step) {
+  auto& folder = folders_[stalled.folder];
+  if (std::exchange(folder.is_stalled, stalled.is_stalled) != stalled.is_stalled) {
     const auto kind =
         folder.is_stalled ? LibraryNotice::Kind::folder_missing : LibraryNotice::Kind::folder_back;
     step.commands.emplace_back(
-        LibraryNotice{.kind = kind, .folder = stalled_folder(stalled->folder, folder.files)});
+        LibraryNotice{.kind = kind, .folder = stalled_folder(stalled.folder, folder.files)});
   }
-  advance(step);
+  if (stalled.hung != folder.missing.hung()) {
+    folder.missing.set_hung(stalled.folder, stalled.hung, step.catalogue);
+    folder.missing.publish(stalled.folder, step.catalogue.store(), step.commands);
+    folder.is_wanted = folder.is_wanted || (folder.run && folder.run->is_requested);
+    folder.pending = {stalled.folder};
+    end_run(folder);
+  }
 }
 
 void LibraryScan::on(const SetMediaFolders& wanted, ScanStep& step) {
@@ -283,6 +257,12 @@ void LibraryScan::on(ScanWalked walked, ScanStep& step) {
     }
     end_run(*folder);
     return;
+  }
+  for (const auto& [id, links] : walked.link_counts) {
+    if (auto entry = step.catalogue.find(id)) {
+      entry->disk.links = links;
+      step.write(ItemChanged{std::move(*entry)});
+    }
   }
   const bool had_absent = !walked.absent.empty();
   folder->missing.take(run.scope, walked, step.catalogue);
@@ -347,6 +327,14 @@ void LibraryScan::on(const ScanBatch& batch, ScanStep& step) {
   const ScanBatch rest{batch.run, {}, batch.broken, batch.covers, {}};
   for (const auto& event : step.catalogue.decide(rest, step.now).events) {
     write(event);
+  }
+  // inotify reports a new hard link, or a write to one, only under the name that was used.
+  for (const auto slot :
+       folder->run->is_requested ? std::vector<Slot>() : outdated_names(batch, store)) {
+    if (const auto other = folders_.find(store.text(store.at(slot).folder));
+        other != folders_.end()) {
+      other->second.pending.add(store.path(slot));
+    }
   }
   folder->run->progress = batch.progress;
   step.commands.emplace_back(ContinueScan{batch.run});

@@ -72,6 +72,7 @@ class LibraryScan {
   void on(const ScanBatch& batch, ScanStep& step);
   void on(const ScanFinished& finished, ScanStep& step);
   void on(const SetMediaFolders& wanted, ScanStep& step);
+  void on(const FolderStalled& stalled, ScanStep& step);
   /// Adds or updates the entry for one scanned file or folder. Returns true if its id is a new one.
   bool put(const Run& run, FileProbed probed, ScanStep& step);
   void begin_scan(ScanStep& step);

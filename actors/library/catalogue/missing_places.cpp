@@ -70,6 +70,24 @@ void MissingPlaces::take(const ScanScope& scope, ScanWalked& walked, CatalogueMa
   if (unreadable.contains(std::string())) {
     reasons_[""] = walked.leads_outside ? "not_allowed" : "unreadable";
   }
+  for (const auto& path : hung_) {
+    reasons_[path] = "not_responding";
+  }
+}
+
+void MissingPlaces::set_hung(const std::string& folder, PathSet hung, CatalogueMachine& catalogue) {
+  const auto before = std::exchange(hung_, std::move(hung));
+  for (const auto slot : catalogue.slots_in({folder})) {
+    const auto path = catalogue.store().path(slot);
+    const bool hangs = find_enclosing(hung_, path) != nullptr;
+    if (hangs || find_enclosing(before, path) != nullptr) {
+      catalogue.set_unavailable(slot, hangs);
+    }
+  }
+  std::erase_if(reasons_, [&](const auto& place) { return before.contains(place.first); });
+  for (const auto& path : hung_) {
+    reasons_[path] = "not_responding";
+  }
 }
 
 void MissingPlaces::publish(const std::string& folder, const CatalogueStore& store,
@@ -88,8 +106,8 @@ void MissingPlaces::publish(const std::string& folder, const CatalogueStore& sto
     }
   }
   std::erase_if(shown_, [](const auto& place) {
-    return place.second.items == 0 && place.second.reason != "unreadable" &&
-           place.second.reason != "not_allowed";
+    return place.second.items == 0 &&
+           (place.second.reason == "unmounted" || place.second.reason == "empty");
   });
   const auto announce = [&](LibraryNotice::Kind kind, const auto& these, const auto& except) {
     for (const auto& [path, place] : these) {

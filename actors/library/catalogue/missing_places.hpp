@@ -15,6 +15,9 @@ class MissingPlaces {
   /// Classifies the items that a scan of `scope` did not find: those under an unmounted, unreadable
   /// or emptied path become unavailable, and the moved or deleted ones stay in `walked.absent`.
   void take(const ScanScope& scope, ScanWalked& walked, CatalogueMachine& catalogue);
+  /// Makes the items on the `hung` drives unavailable, and those on returned ones available.
+  void set_hung(const std::string& folder, PathSet hung, CatalogueMachine& catalogue);
+  [[nodiscard]] const PathSet& hung() const { return hung_; }
   /// Counts the unavailable items, and adds a notice for each path that went missing or came back.
   void publish(const std::string& folder, const CatalogueStore& store,
                std::vector<ScanCommand>& commands);
@@ -28,6 +31,7 @@ class MissingPlaces {
  private:
   [[nodiscard]] PathSet paths() const;
 
+  PathSet hung_;
   std::map<std::string, std::string> reasons_;
   std::map<std::string, MissingFolder> shown_;
 };

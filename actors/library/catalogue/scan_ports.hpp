@@ -68,10 +68,13 @@ struct FolderChanged {
   ScanScope scope;
 };
 
-/// The disk of a media folder has stopped answering, or answers again.
+/// A disk of a media folder has stopped answering, or answers again.
 struct FolderStalled {
   std::string folder;
-  bool is_stalled = false;
+  bool is_stalled = false;  ///< The scan is stuck, and it is not known on which drive.
+  /// The drives that hang, by their paths in `folder`. If they differ from the last report, the
+  /// scanner has dropped the folder's run and watches, and needs a new run over all of it.
+  PathSet hung = {};
 };
 
 /// A scan run has listed its folders and probed no file yet. This report comes before the run's
@@ -92,6 +95,8 @@ struct ScanWalked {
   /// replaced and they have new content. They help to tell a replaced folder from an edited one.
   std::vector<ItemId> rewritten = {};
   bool leads_outside = false;  ///< The media folder is a forbidden symlink, and was not read.
+  /// The unchanged files that have another `DiskState::links` now.
+  std::vector<std::pair<ItemId, std::uint8_t>> link_counts = {};
 };
 
 /// A batch of scan results. The library sends `ContinueScan` once they are durable, so that at most
@@ -158,8 +163,8 @@ struct StartScan {
   /// The known files, keyed and sorted by `item_id_of(folder, path)`.
   std::vector<std::pair<ItemId, KnownFile>> known;
   ScanScope scope = {};
-  /// False if a change on disk or a periodic sweep caused the run. It then skips files that are
-  /// still being written.
+  /// False if a change on disk or a periodic sweep caused the run. It then also skips known
+  /// files that are still being written.
   bool is_requested = true;
 };
 

@@ -40,6 +40,7 @@ struct StreamSource {
   std::uint64_t asker = 0;
   /// Only the household may get a tile from a preview, which can show what an edit has covered.
   bool may_use_preview = false;
+  bool may_name_drive = false;  ///< The caller is of the household, and sees every folder.
   StreamViewer viewer = {};
 };
 

@@ -11,6 +11,7 @@
 #include "nodes/home/scan/media_type.hpp"
 
 #include <algorithm>
+#include <atomic>
 #include <functional>
 #include <mutex>
 #include <utility>
@@ -211,6 +212,17 @@ std::shared_ptr<const void> ContentOpener::open(ContentOrder order) {
       done(std::move(opened));
     };
   }
+  // Whichever comes first answers the order: its content, or the news that its drive hangs.
+  const auto once = [done = std::make_shared<decltype(held->done)>(std::move(held->done)),
+                     is_done =
+                         std::make_shared<std::atomic<bool>>(false)](Result<OpenedContent> opened) {
+    if (!is_done->exchange(true)) {
+      (*done)(std::move(opened));
+    }
+  };
+  const auto use = drives_.use(join_path(held->source.folder, held->source.path),
+                               [once, error = drive_error(held->source)] { once(error); });
+  held->done = [once, use](Result<OpenedContent> opened) { once(std::move(opened)); };
   impl_->open(held);
   return held;
 }

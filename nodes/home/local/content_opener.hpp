@@ -1,6 +1,7 @@
 #pragma once
 
 #include "nodes/home/local/stream_content.hpp"
+#include "nodes/home/scan/drive_monitor.hpp"
 #include "nodes/home/scan/probe_worker.hpp"
 #include "nodes/home/transcode/transcoder.hpp"
 
@@ -29,8 +30,11 @@ class ContentOpener final {
   ContentOpener& operator=(const ContentOpener&) = delete;
 
   /// Works on `order` until it is done or the returned handle is dropped. There is no deadline: it
-  /// waits for a sleeping disk, and for another process to give up its lease on the file.
+  /// waits for a sleeping disk, and for another process to give up its lease on the file. The
+  /// order fails if `drives` finds that its drive hangs.
   [[nodiscard]] std::shared_ptr<const void> open(ContentOrder order);
+  /// The scanner must be given it, because that knows the drives and checks them.
+  [[nodiscard]] DriveMonitor& drives() { return drives_; }
 
   /// Whether sound or a film has been open at any time since the last call.
   [[nodiscard]] bool has_streamed();
@@ -40,6 +44,7 @@ class ContentOpener final {
 
  private:
   class Impl;
+  DriveMonitor drives_;
   std::unique_ptr<Impl> impl_;
 };
 

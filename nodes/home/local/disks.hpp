@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/library/entries/stream_source.hpp"
+#include "messages/base/error.hpp"
 #include "nodes/home/local/blocking_pool.hpp"
 
 #include <map>
@@ -21,6 +22,9 @@ struct Disk {
 /// The media folder, or the mount point in it, that holds the file at `path`.
 [[nodiscard]] std::string disk_root(const std::string& folder, const std::string& path,
                                     const DiskState& state);
+
+/// The error for a file whose drive is missing or hangs.
+[[nodiscard]] Error drive_error(const StreamSource& source);
 
 /// Disks gives each media folder, and each mount point in one, threads of its own. Any thread may
 /// call it.

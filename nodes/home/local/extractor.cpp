@@ -6,6 +6,7 @@
 #include "nodes/home/media/media_source.hpp"
 #include "nodes/home/media/subtitle_timing.hpp"
 #include "nodes/home/scan/media_type.hpp"
+#include "nodes/home/scan/probe_answer.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -93,6 +94,18 @@ bool is_slow_to_shrink(const StreamSource& source, const Rendition& rendition) {
           (item.mime != "image/jpeg" || !fits_into(rendition, cover_side_max)));
 }
 
+Error explained(Error error, const ContentOrder& order) {
+  const auto& item = order.source.item;
+  if (error.code == ErrorCode::not_convertible && item.kind == ItemKind::image &&
+      std::cmp_greater(std::uint64_t{item.width} * item.height, decoded_pixels_max)) {
+    error.detail = fmt::format(
+        "the picture has {} × {} pixels, and at most {} million are decoded: open the original, "
+        "or save a smaller copy",
+        item.width, item.height, decoded_pixels_max / 1'000'000);
+  }
+  return error;
+}
+
 }  // namespace
 
 void answer_orders(const std::vector<PendingOrder>& orders, Result<Bytes> bytes) {
@@ -103,7 +116,7 @@ void answer_orders(const std::vector<PendingOrder>& orders, Result<Bytes> bytes)
       const auto& sent = shifted ? shifted : content;
       order->done(OpenedContent{sent->header_for(*order), sent});
     } else if (order) {
-      order->done(bytes.error());
+      order->done(explained(bytes.error(), *order));
     }
   }
 }

@@ -32,11 +32,14 @@ Error disk_fault() {
   return {ErrorCode::not_readable, "the disk does not give the bytes"};
 }
 
-Error error_of(OpenFailure failure) {
+Error error_of(OpenFailure failure, const StreamSource& source) {
   switch (failure) {
     case OpenFailure::unreadable: return {ErrorCode::not_readable, ""};
     case OpenFailure::busy: return {ErrorCode::in_use, "another program holds a lease on the file"};
-    case OpenFailure::unavailable: return {ErrorCode::item_unavailable, ""};
+    case OpenFailure::unavailable: return drive_error(source);
+    case OpenFailure::exhausted:
+      return {ErrorCode::overloaded,
+              "the home has too many open files: try again, or raise its limit if this lasts"};
     case OpenFailure::changed: return file_changed();
     default: return {ErrorCode::item_gone, "there is no regular file in this place any more"};
   }
@@ -115,7 +118,7 @@ Result<std::shared_ptr<FileContent>> FileContent::open(const StreamSource& sourc
                                                        const Disk& disk) {
   auto opened = open_source(source);
   if (const auto* failure = std::get_if<OpenFailure>(&opened)) {
-    return error_of(*failure);
+    return error_of(*failure, source);
   }
   auto& file = std::get<MediaFile>(opened);
   if (const auto& facts = source.item.details.film;

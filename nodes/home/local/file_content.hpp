@@ -14,8 +14,8 @@ namespace hearth::home {
 /// be read. One whose size or mtime changes gives `item_changed`.
 class FileContent final : public StreamContent, public std::enable_shared_from_this<FileContent> {
  public:
-  /// Blocks. Errors: `item_gone`, `item_changed`, `item_unavailable`, `not_readable`, and `in_use`
-  /// while another process holds a lease on the file.
+  /// Blocks. Errors: `item_gone`, `item_changed`, `item_unavailable`, `not_readable`, `overloaded`,
+  /// and `in_use` while another process holds a lease on the file.
   [[nodiscard]] static Result<std::shared_ptr<FileContent>> open(const StreamSource& source,
                                                                  const Disk& disk);
 

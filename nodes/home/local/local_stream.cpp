@@ -29,9 +29,13 @@ void LocalStream::start(ContentOpener& opener, const Result<StreamLocated>& loca
   if (!located) {
     finish(located.error());
   } else if (const auto& found = located.value(); found.header.error != 0) {
-    finish(Error{error_code_from(found.header.error), ""});
+    const auto code = error_code_from(found.header.error);
+    finish(code == ErrorCode::item_unavailable ? drive_error(found.source) : Error{code, ""});
   } else if (consumer_ != nullptr) {
     start_deadline();
+    drive_ = opener.drives().use(join_path(found.source.folder, found.source.path),
+                                 [end = mailbox_.to(weak_from_this(), &LocalStream::finish),
+                                  error = drive_error(found.source)] { end(error); });
     opening_ = opener.open({media::request_of(fetch_),
                             found.header,
                             found.source,
@@ -145,6 +149,7 @@ void LocalStream::start_deadline() {
 void LocalStream::cancel() {
   consumer_ = nullptr;
   opening_.reset();
+  drive_.reset();
   content_.reset();
   deadline_.reset();
   if (const auto socket = std::exchange(socket_, nullptr)) {

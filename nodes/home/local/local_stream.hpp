@@ -39,6 +39,7 @@ class LocalStream final : public media::MediaStream,
   media::Fetch fetch_;               ///< `offset` moves with what was delivered.
   media::StreamConsumer* consumer_;  ///< Null once the stream is over.
   std::shared_ptr<const void> opening_;
+  std::shared_ptr<const void> drive_;  ///< Ends the stream if its drive hangs.
   std::shared_ptr<StreamContent> content_;
   std::shared_ptr<UniqueFd> socket_;  ///< While a thread of the disk writes to it.
   std::shared_ptr<void> deadline_;

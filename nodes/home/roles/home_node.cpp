@@ -205,6 +205,7 @@ class HomeNode::Impl {
         [this](home::HomeExternal input) { input_.post(std::move(input)); }});
     auto scan = scanner_options(options_);
     scan.lookup = outside_->film_lookup();
+    scan.drives = streams_->content().drives();
     tiles_.emplace(streams_->content());
     scanner_.emplace(std::move(scan), [this](home::ScanInput found) {
       tiles_->take(found);

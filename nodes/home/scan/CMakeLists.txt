@@ -13,13 +13,13 @@ hearth_layer(node_scan FOLDER nodes/home/scan
   SOURCES
     disk_status.cpp folder_walk.cpp media_file.cpp media_type.cpp probe_answer.cpp probe_lane.cpp
     probe_worker.cpp
-    disc_playlist.cpp folder_overlap.cpp
+    disc_playlist.cpp drive_monitor.cpp folder_overlap.cpp
     scan_report.cpp scan_run.cpp scanner.cpp drive_watcher.cpp folder_scanner.cpp folder_watcher.cpp
     scan_ledger.cpp sidecars.cpp skip_rules.cpp song_files.cpp cue_files.cpp cue_text.cpp
     descriptions.cpp film_lookup.cpp folder_listing.cpp used_sidecars.cpp
     move_origins.cpp exclusions.cpp found_file.cpp hidden_media.cpp apple_photos.cpp
   HEADERS
-    descriptions.hpp film_lookup.hpp disc_playlist.hpp
+    descriptions.hpp film_lookup.hpp disc_playlist.hpp drive_monitor.hpp
     cue_files.hpp cue_text.hpp folder_overlap.hpp
     decode/key_frame_slack.hpp decode/tone_curve.hpp
     decode/ascii.hpp media_file.hpp media_type.hpp probe_answer.hpp probe_socket.hpp

@@ -4,6 +4,7 @@
 #include "nodes/home/scan/folder_walk.hpp"
 
 #include <cstdint>
+#include <memory>
 #include <sys/stat.h>
 
 namespace hearth::home {
@@ -16,5 +17,10 @@ bool read_status(int folder, const char* name, struct statx& status);
 [[nodiscard]] std::uint64_t disk_key(const struct statx& status, const FoundFolder& folder,
                                      std::uint64_t substitute);
 [[nodiscard]] DiskState file_state(const struct statx& status, const FoundFolder& folder);
+
+/// Whether `file` need not be read again. `disk` is its `file_state` with its sidecars.
+[[nodiscard]] bool is_unchanged(const FoundFile& file, const struct statx& status, DiskState disk);
+/// Null for a file that has been at rest for long. If it `is_watched`, inotify reports its writes.
+[[nodiscard]] std::unique_ptr<FreshFile> fresh_file(const struct statx& status, bool is_watched);
 
 }  // namespace hearth::home

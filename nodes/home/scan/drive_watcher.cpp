@@ -18,8 +18,10 @@ constexpr std::size_t checked_places_max = 256;
 
 }  // namespace
 
-DriveWatcher::DriveWatcher(std::string folder)
+DriveWatcher::DriveWatcher(std::string folder, PathSet hung, DriveMonitor monitor)
     : folder_(std::move(folder)),
+      hung_(std::move(hung)),
+      monitor_(std::move(monitor)),
       mount_table_(::open(mount_table_path, O_RDONLY | O_CLOEXEC)),
       mounts_(mounts_inside()) {
   watch({}, false);
@@ -33,7 +35,8 @@ void DriveWatcher::forget(const ScanScope& scope) {
 }
 
 void DriveWatcher::watch(const std::string& path, bool is_missing) {
-  if (places_.size() < checked_places_max && !places_.contains({path, is_missing})) {
+  if (places_.size() < checked_places_max && !places_.contains({path, is_missing}) &&
+      find_enclosing(hung_, path) == nullptr) {
     places_[{path, is_missing}] = signature_of(path, is_missing);
   }
 }
@@ -69,8 +72,11 @@ DriveWatcher::Signature DriveWatcher::signature_of(const std::string& path, bool
           status.st_uid, status.st_gid, is_missing ? changed : 0};
 }
 
-PathSet DriveWatcher::mounts_inside() const {
+PathSet DriveWatcher::mounts_inside() {
   PathSet mounts;
+  if (hung_.contains("")) {
+    return mounts;
+  }
   std::error_code error;
   const auto prefix = (std::filesystem::canonical(folder_, error) / "").string();
   auto* table = error ? nullptr : ::setmntent(mount_table_path, "re");
@@ -81,7 +87,7 @@ PathSet DriveWatcher::mounts_inside() const {
   for (mntent entry{};
        ::getmntent_r(table, &entry, line.data(), static_cast<int>(line.size())) != nullptr;) {
     if (const std::string_view path = entry.mnt_dir; path.starts_with(prefix)) {
-      mounts.emplace(path.substr(prefix.size()));
+      monitor_.add(folder_, *mounts.emplace(path.substr(prefix.size())).first);
     }
   }
   ::endmntent(table);

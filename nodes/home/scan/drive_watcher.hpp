@@ -2,6 +2,7 @@
 
 #include "actors/library/entries/scan_scope.hpp"
 #include "nodes/common/support/files/unique_fd.hpp"
+#include "nodes/home/scan/drive_monitor.hpp"
 
 #include <array>
 #include <cstdint>
@@ -16,7 +17,8 @@ namespace hearth::home {
 /// One thread uses it. All paths are in the media folder.
 class DriveWatcher {
  public:
-  explicit DriveWatcher(std::string folder);
+  /// It touches nothing in `hung`, and tells `monitor` of each mount point.
+  DriveWatcher(std::string folder, PathSet hung, DriveMonitor monitor);
 
   /// Stops checking the places in `scope`, except the media folder itself.
   void forget(const ScanScope& scope);
@@ -30,9 +32,11 @@ class DriveWatcher {
   using Signature = std::array<std::uint64_t, 6>;
 
   [[nodiscard]] Signature signature_of(const std::string& path, bool is_missing) const;
-  [[nodiscard]] PathSet mounts_inside() const;
+  [[nodiscard]] PathSet mounts_inside();
 
   std::string folder_;
+  PathSet hung_;
+  DriveMonitor monitor_;
   UniqueFd mount_table_;
   PathSet mounts_;
   std::map<std::pair<std::string, bool>, Signature> places_;

@@ -27,6 +27,7 @@ constexpr Millis watched_sweep_period = std::chrono::hours(1);
 constexpr Millis unwatched_sweep_period{30'000};
 constexpr int sweep_pause_per_walk = 20;  ///< Sweeps keep a disk busy for at most 5% of the time.
 constexpr int walk_attempts = 3;
+constexpr Millis descriptor_retry_pause{1000};
 /// How long a run waits for the other media folders, between which files may have moved.
 constexpr Millis move_patience{750};
 constexpr Millis move_poll_period{20};
@@ -37,15 +38,18 @@ class FolderScanner {
       : hub_(hub),
         mailbox_(mailbox),
         watcher_(folder),
-        drives_(folder),
+        drives_(folder, mailbox.hung, hub.options.drives),
         apple_(hub.options.scratch, watcher_, [this] { return is_interrupted(); }),
-        context_{ledger_,
-                 watcher_,
-                 apple_,
-                 hub.options.follow_symlinks,
-                 [this] { return is_interrupted(); },
-                 hub.options.lookup.get(),
-                 hub.options.leads_outside} {}
+        context_{
+            ledger_,
+            watcher_,
+            apple_,
+            hub.options.follow_symlinks,
+            [this] { return is_interrupted(); },
+            hub.options.lookup.get(),
+            hub.options.leads_outside,
+            mailbox.hung,
+            [&hub, folder](const std::string& link) { hub.options.drives.add(folder, link); }} {}
 
   void work() {
     while (!mailbox_.is_stopped) {
@@ -126,7 +130,7 @@ class FolderScanner {
     check_drives();
     Findings findings;
     for (int attempt = 0; attempt < walk_attempts; ++attempt) {
-      findings = walk(order, context_);
+      findings = walk_with_descriptors(order);
       watcher_.read_events(ScanClock::now());
       if (is_interrupted() || !check_drives()) {
         break;
@@ -144,6 +148,26 @@ class FolderScanner {
     });
     plan_sweep(order.scope.is_whole(), findings.is_remote, begun);
     return findings;
+  }
+
+  /// Repeats a walk that ran out of descriptors, because what it could not open would look lost.
+  Findings walk_with_descriptors(const StartScan& order) {
+    for (bool is_first = true;; is_first = false) {
+      static_cast<void>(take_descriptor_shortage());
+      auto findings = walk(order, context_);
+      if (!take_descriptor_shortage() || is_interrupted()) {
+        return findings;
+      }
+      if (is_first) {
+        logs::warning("scan.no_descriptors",
+                      "the scan waits, because the home has too many open files: if this lasts, "
+                      "raise its limit (LimitNOFILE or ulimit -n)");
+      }
+      const auto until = ScanClock::now() + descriptor_retry_pause;
+      while (!is_interrupted() && ScanClock::now() < until) {
+        wait(until);
+      }
+    }
   }
 
   void watch_drives(const ScanScope& scope, const ScanWalked& walked) {

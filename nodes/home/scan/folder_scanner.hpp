@@ -22,6 +22,7 @@ enum class ScanPhase : std::uint8_t { idle, probing, walking };
 /// members that are not atomic.
 struct FolderMailbox {
   UniqueFd wake;  ///< An eventfd.
+  PathSet hung;   ///< The drives that the thread must not touch. It never changes.
   std::atomic<bool> is_stopped = false;
   std::atomic<bool> has_order = false;
   std::atomic<bool> is_alive = true;  ///< Set by the thread as it works, cleared by the monitor.

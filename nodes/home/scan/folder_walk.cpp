@@ -18,7 +18,6 @@
 
 #include <algorithm>
 #include <cerrno>
-#include <chrono>
 #include <fcntl.h>
 #include <filesystem>
 #include <optional>
@@ -34,8 +33,6 @@ namespace {
 using Status = struct statx;
 
 constexpr std::size_t walk_depth_max = 256;
-/// A file that was written so recently may be half written, in a folder that had no watch yet.
-constexpr Millis freshly_written{200};
 
 class Walk {
  public:
@@ -48,8 +45,14 @@ class Walk {
 
   Findings run() {
     auto& walked = found_.walked;
-    walked.leads_outside = context_.leads_outside && context_.leads_outside(root_);
-    walked.leads_outside ? unreadable({}) : visit(nullptr, {}, Exclusions::above(root_));
+    if (context_.hung.contains("")) {
+      walked.unreadable.emplace_back();
+    } else if (context_.leads_outside && context_.leads_outside(root_)) {
+      walked.leads_outside = true;
+      unreadable({});
+    } else {
+      visit(nullptr, {}, Exclusions::above(root_));
+    }
     confirm_moves(found_, is_present_);
     for (std::size_t i = 0; i < is_present_.size(); ++i) {
       if (!is_present_[i] && !order_.known[i].second.rejected) {
@@ -106,6 +109,8 @@ class Walk {
     for (const auto& name : listing->folders) {
       if (const auto below = join_path(path, name); !order_.scope.reaches(below)) {
         has_content_ = true;
+      } else if (context_.hung.contains(below)) {
+        found_.walked.unreadable.push_back(below);
       } else if (!context_.stopped()) {
         visit(&folder, below, *exclusions);
       }
@@ -140,6 +145,7 @@ class Walk {
 
   /// Refuses links to files, loops, and links to what is listed already.
   bool may_follow(const std::string& path) {
+    context_.before_link(path);
     std::error_code error;
     const auto target = (std::filesystem::canonical(join_path(root_, path), error) / "").string();
     if (error) {
@@ -171,9 +177,11 @@ class Walk {
     folder.disk.is_linked = folder.disk.is_linked || is_link;
     if (parent != nullptr && parent->device == folder.device) {
       folder.has_stable_inodes = parent->has_stable_inodes;
+      folder.is_remote = parent->is_remote;
     } else {
       folder.has_stable_inodes = has_stable_inodes(fd);
-      found_.is_remote = found_.is_remote || !is_local_disk(fd);
+      folder.is_remote = !is_local_disk(fd);
+      found_.is_remote = found_.is_remote || folder.is_remote;
     }
     if (!folder.disk.is_linked && is_mount_point(fd)) {
       folder.disk.mount_bytes = static_cast<std::uint16_t>(join_path(root_, path).size());
@@ -213,6 +221,9 @@ class Walk {
 
   /// Lists a folder of subtitles or artwork.
   FolderListing list_aside(const std::string& path, bool is_linked, const Exclusions& outer) const {
+    if (context_.hung.contains(path)) {
+      return {};
+    }
     const auto opened = open_media_folder(root_, path, is_linked);
     const auto* fd = std::get_if<UniqueFd>(&opened);
     auto listing = fd == nullptr ? std::nullopt : read_listing(fd->get(), context_.stopped);
@@ -329,9 +340,10 @@ class Walk {
     if (!S_ISREG(status.stx_mode)) {
       problem(path, "special");
     } else if (is_unchanged(file, status, disk)) {
-      take_unchanged(file, place);
-    } else if (!order_.is_requested && is_unsettled(path, status)) {
-      keep(file, place);
+      take_unchanged(file, place, disk);
+    } else if (context_.watcher.is_being_written(path) &&
+               (!order_.is_requested || file.known == nullptr)) {
+      keep(file, place);  // The watcher will name it again.
     } else if (fatal != context_.ledger.fatal.end() && fatal->second == disk.ctime_ns) {
       problem(path, "broken");
       keep(file, place);
@@ -346,6 +358,9 @@ class Walk {
         file.cue_stamp = cues.stamp();
       }
       file.moved = origins_.find(file, {status.stx_size, time_ns(status.stx_mtime)}, disk);
+      const bool is_watched = context_.watcher.was_written(path) ||
+                              (!file.folder->is_remote && context_.watcher.is_complete());
+      file.fresh = file.moved ? nullptr : fresh_file(status, is_watched);
       found_.files.push_back(std::move(file));
     }
   }
@@ -364,37 +379,11 @@ class Walk {
     return media != nullptr && fingerprint_of(*media) != known->fingerprint;
   }
 
-  static bool is_unchanged(const FoundFile& file, const Status& status, const DiskState& disk) {
-    const auto* known = file.known;
-    if (known == nullptr || known->wants_proof || known->size != status.stx_size ||
-        known->mtime_ns != time_ns(status.stx_mtime) ||
-        known->probe_version < probe_version_of(*file.type)) {
-      return false;
-    }
-    const auto subtitles = file.sidecars ? paths_hash(file.sidecars->subtitle_paths) : 0;
-    if (known->rejected) {
-      return known->disk.ctime_ns == disk.ctime_ns &&
-             (known->disk.sidecars == 0 || known->disk.sidecars == disk.sidecars);
-    }
-    return known->disk == disk && known->subtitles_hash == subtitles;
-  }
-
-  /// If so, the watcher will name the file again.
-  [[nodiscard]] bool is_unsettled(const std::string& path, const Status& status) const {
-    if (context_.watcher.is_being_written(path)) {
-      return true;
-    }
-    const auto now = std::chrono::system_clock::now().time_since_epoch();
-    const std::chrono::nanoseconds written(time_ns(status.stx_mtime));
-    const bool is_fresh = written <= now && written > now - freshly_written;
-    if (is_fresh) {
-      context_.watcher.mark_changed(path, std::chrono::steady_clock::now());
-    }
-    return is_fresh;
-  }
-
-  void take_unchanged(const FoundFile& file, const ItemId& place) {
+  void take_unchanged(const FoundFile& file, const ItemId& place, const DiskState& disk) {
     keep(file, place);
+    if (!file.known->rejected && file.known->disk.links != disk.links) {
+      found_.walked.link_counts.emplace_back(file.known->id, disk.links);
+    }
     context_.watcher.take_written(file.path());
     const auto cover = file.cover(file.known->is_video);
     if (file.known->rejected && file.known->disk.sidecars != 0) {

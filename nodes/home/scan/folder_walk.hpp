@@ -26,6 +26,7 @@ struct FoundFolder {
   DiskState disk;
   std::uint64_t device = 0;
   bool has_stable_inodes = false;
+  bool is_remote = false;  ///< It can change without inotify reporting it.
   bool is_known = false;
   bool is_replaced = false;  ///< It or a folder above it has another key than the known one.
   bool is_unchanged = false;
@@ -40,6 +41,15 @@ struct MovedFile {
   DiskState disk;
 };
 
+/// A file that was written so recently that it may still grow. It is read at `settles_at`, if it is
+/// still the same.
+struct FreshFile {
+  std::uint64_t size = 0;
+  std::int64_t mtime_ns = 0;
+  std::int64_t ctime_ns = 0;
+  Instant settles_at;
+};
+
 /// A file that has to be probed, unless it has only moved.
 struct FoundFile {
   FoundFolder* folder = nullptr;
@@ -51,6 +61,7 @@ struct FoundFile {
   std::uint32_t cue_stamp = 0;
   std::unique_ptr<CueSheet> cue = {};
   std::unique_ptr<MovedFile> moved = {};
+  std::unique_ptr<FreshFile> fresh = {};
   bool is_hidden_if_music = false;  ///< By an exclusion file, as is the next.
   bool is_hidden_if_photo = false;
   bool is_in_takeout_bin =
@@ -93,6 +104,9 @@ struct WalkContext {
   std::function<bool()> stopped;  ///< Asked for every name.
   FilmLookup* lookup = nullptr;
   std::function<bool(const std::string&)> leads_outside = {};  ///< As in `ScannerOptions`.
+  PathSet hung = {};  ///< The drives that must not be touched.
+  std::function<void(const std::string&)> before_link = [](const std::string&) {
+  };  ///< Told of a link before it is followed.
 };
 
 /// Compares the scope of `order`, which must outlive the result, with what is known of it.

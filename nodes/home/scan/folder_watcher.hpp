@@ -41,6 +41,7 @@ class FolderWatcher {
   [[nodiscard]] bool is_being_written(const std::string& path) const {
     return writing_.contains(path);
   }
+  [[nodiscard]] bool was_written(const std::string& path) const { return written_.contains(path); }
   /// Whether the file was written in place since the last call.
   bool take_written(const std::string& path) { return written_.erase(path) != 0; }
   /// Whether the file got this path, and was not written before or since. It answers once.

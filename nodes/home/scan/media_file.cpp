@@ -13,6 +13,7 @@
 #include <sys/syscall.h>
 #include <sys/vfs.h>
 #include <unistd.h>
+#include <utility>
 #include <xxhash.h>
 
 namespace hearth::home {
@@ -35,8 +36,15 @@ UniqueFd open_beneath(int folder, const std::string& path, int flags, bool is_li
   }
 }
 
+bool& descriptor_shortage() {
+  thread_local bool has_occurred = false;
+  return has_occurred;
+}
+
 OpenFailure failure_of(int error) {
   switch (error) {
+    case EMFILE:
+    case ENFILE: descriptor_shortage() = true; return OpenFailure::exhausted;
     case ENOENT:
     case ENOTDIR: return OpenFailure::vanished;
     case ELOOP:
@@ -98,6 +106,10 @@ bool is_scanned_version(const MediaFile& file, const StreamSource& source) {
 
 }  // namespace
 
+bool take_descriptor_shortage() {
+  return std::exchange(descriptor_shortage(), false);
+}
+
 std::int64_t nanoseconds_of(const timespec& time) {
   // Unsigned, because a time beyond the year 2262 must wrap around.
   return static_cast<std::int64_t>(static_cast<std::uint64_t>(time.tv_sec) * 1'000'000'000U +
@@ -147,8 +159,8 @@ std::variant<UniqueFd, OpenFailure> open_media_folder(const std::string& folder,
 std::variant<MediaFile, OpenFailure> open_source(const StreamSource& source) {
   auto opened = open_media_file(source.folder, source.path, source.disk.is_linked);
   if (const auto* failure = std::get_if<OpenFailure>(&opened)) {
-    return *failure != OpenFailure::busy && is_drive_missing(source) ? OpenFailure::unavailable
-                                                                     : *failure;
+    const bool is_passing = *failure == OpenFailure::busy || *failure == OpenFailure::exhausted;
+    return !is_passing && is_drive_missing(source) ? OpenFailure::unavailable : *failure;
   }
   if (!source.art_file && !source.subtitle_file &&
       !is_scanned_version(std::get<MediaFile>(opened), source)) {

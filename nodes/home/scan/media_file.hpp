@@ -32,7 +32,12 @@ enum class OpenFailure : std::uint8_t {
   busy,         ///< Another program holds a lease, and has been asked to give it up. Try again.
   unavailable,  ///< The drive is missing.
   changed,      ///< It is not the version that was scanned.
+  exhausted,    ///< The process or the system has no descriptor left. Try again.
 };
+
+/// Whether an open on this thread has been `exhausted` since the last call. A walk opens files for
+/// many purposes, and takes each failure for a fact about the file.
+[[nodiscard]] bool take_descriptor_shortage();
 
 struct MediaFile {
   UniqueFd fd;

@@ -30,6 +30,14 @@ inline constexpr std::uint32_t picture_decoder_version = 3;
          static_cast<std::uint32_t>(std::size(text_tags));
 }
 
+/// Likewise, but only for rejected files. Older probers rejected a playlist for one damaged line.
+[[nodiscard]] constexpr std::uint32_t rejection_version_of(const MediaType& type) {
+  return probe_version_of(type) + (type.prober == Prober::playlist ? 1U : 0U);
+}
+
+/// A larger picture is listed, but not decoded.
+inline constexpr std::int64_t decoded_pixels_max = std::int64_t{1} << 28U;
+
 struct ProbeAnswer {
   bool readable = false;  ///< False: no prober can open the file; all else is empty.
   ItemKind kind = ItemKind::audio;

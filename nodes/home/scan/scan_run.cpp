@@ -128,9 +128,16 @@ bool ScanRun::has_work() const {
          !findings_.files.empty() || !again_.empty();
 }
 
+Instant ScanRun::next_step_at() const {
+  const bool is_file_next = next_folder_ == findings_.folders.size() && findings_.covers.empty() &&
+                            again_.empty() && !findings_.files.empty();
+  return is_file_next && findings_.files.front().fresh ? findings_.files.front().fresh->settles_at
+                                                       : Instant::min();
+}
+
 bool ScanRun::may_probe() const {
   return has_work() && !context_.stopped() && batched() < batch_files_max &&
-         std::ranges::any_of(lanes_, &ProbeLane::has_room);
+         next_step_at() <= steady_now() && std::ranges::any_of(lanes_, &ProbeLane::has_room);
 }
 
 bool ScanRun::is_idle() const {
@@ -142,7 +149,7 @@ Instant ScanRun::wake_at() const {
   if (may_probe()) {
     return now;
   }
-  auto at = now + 1s;
+  auto at = next_step_at() > now ? std::min(now + 1s, next_step_at()) : now + 1s;
   if (!batch_out_ && batched() > 0) {
     at = std::min(at, batch_given_at_ + batch_delay);
   }
@@ -157,14 +164,22 @@ void ScanRun::begin_probe(FoundFile file) {
   auto opened = open_media_file(root, path, file.folder->disk.is_linked);
   if (const auto* failure = std::get_if<OpenFailure>(&opened)) {
     // It has changed since the walk, or is leased. A later run decides.
-    keep(file, *failure == OpenFailure::vanished ? "" : "unreadable");
-    if (*failure == OpenFailure::busy) {
+    const bool is_exhausted = *failure == OpenFailure::exhausted;
+    keep(file, *failure == OpenFailure::vanished || is_exhausted ? "" : "unreadable");
+    if (*failure == OpenFailure::busy || is_exhausted) {
       context_.watcher.mark_changed(path, steady_now());
     }
     return;
   }
   auto& media = std::get<MediaFile>(opened);
   const auto [size, mtime_ns, inode] = media.identity;
+  if (const auto& fresh = file.fresh;
+      fresh &&
+      (fresh->size != size || fresh->mtime_ns != mtime_ns || fresh->ctime_ns != media.ctime_ns)) {
+    keep(file, "");  // It still grows.
+    context_.watcher.mark_changed(path, steady_now());
+    return;
+  }
   FileSeen seen{root,
                 path,
                 false,
@@ -274,7 +289,7 @@ void ScanRun::finish_probe(ProbeLane::Task task, ProbeAnswer answer) {
   findings_.seen.push_back(task.id);
   if (!answer.readable) {
     context_.ledger.problems[task.seen.path] = "broken";
-    batch_.broken.push_back({std::move(task.seen), probe_version_of(*task.file.type)});
+    batch_.broken.push_back({std::move(task.seen), rejection_version_of(*task.file.type)});
     return;
   }
   if (is_hidden_by_takeout(task.file, order_.scope.folder)) {

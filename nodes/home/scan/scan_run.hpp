@@ -44,6 +44,8 @@ class ScanRun final {
   void report_folder(FoundFolder& folder);
   void give_batch();
   [[nodiscard]] bool has_work() const;
+  /// When the next step may be taken.
+  [[nodiscard]] Instant next_step_at() const;
   [[nodiscard]] bool may_probe() const;
   [[nodiscard]] bool is_idle() const;
   [[nodiscard]] std::size_t batched() const;

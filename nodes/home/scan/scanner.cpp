@@ -16,10 +16,10 @@ namespace {
 constexpr Millis thread_end_patience{200};
 constexpr Millis bar_period{100};
 constexpr Millis monitor_period{1000};
-/// A disk that is silent for so long no longer holds up the scan of other media folders.
-constexpr Millis stalled_after{5000};
-/// The only media folder gets the time that a sleeping disk needs.
-constexpr Millis stalled_alone_after{20'000};
+/// A thread that is not blocked shows a sign of life every second.
+constexpr Millis blocked_after{2000};
+/// A thread that is silent for so long, although no drive hangs as a whole, is no longer awaited.
+constexpr Millis stalled_after{30'000};
 
 void wake_folder(const FolderMailbox& mailbox) {
   static_cast<void>(::eventfd_write(mailbox.wake.get(), 1));
@@ -61,15 +61,7 @@ class Scanner::Threads final {
     const std::lock_guard lock(hub_->mutex);
     auto& mailbox = hub_->folders[order.scope.folder];
     if (!mailbox) {
-      mailbox = std::make_shared<FolderMailbox>();
-      mailbox->wake = UniqueFd(::eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK));
-      std::thread thread([hub = hub_, own = mailbox, folder = order.scope.folder] {
-        follow_folder(folder, *hub, *own);
-        const std::lock_guard ending(hub->mutex);
-        own->has_ended = true;
-        hub->changed.notify_all();
-      });
-      followers_.push_back({mailbox, std::move(thread)});
+      mailbox = follow(order.scope.folder, {});
     }
     mailbox->run = order.run;
     mailbox->order = std::move(order);
@@ -94,6 +86,7 @@ class Scanner::Threads final {
       removed.mapped()->is_stopped = true;
       wake_folder(*removed.mapped());
     }
+    hub_->options.drives.forget(folder);
   }
 
   void note_use() { hub_->uses.fetch_add(1, std::memory_order_relaxed); }
@@ -114,6 +107,37 @@ class Scanner::Threads final {
     std::thread thread;
   };
 
+  std::shared_ptr<FolderMailbox> follow(const std::string& folder, PathSet hung) {
+    auto mailbox = std::make_shared<FolderMailbox>();
+    mailbox->wake = UniqueFd(::eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK));
+    mailbox->hung = std::move(hung);
+    hub_->options.drives.add(folder, {});
+    std::thread thread([hub = hub_, mailbox, folder] {
+      follow_folder(folder, *hub, *mailbox);
+      const std::lock_guard ending(hub->mutex);
+      mailbox->has_ended = true;
+      hub->changed.notify_all();
+    });
+    followers_.push_back({mailbox, std::move(thread)});
+    return mailbox;
+  }
+
+  void check_folder(const std::string& folder, std::shared_ptr<FolderMailbox>& mailbox,
+                    Millis elapsed) {
+    mailbox->silence = mailbox->is_alive.exchange(false) ? Millis{0} : mailbox->silence + elapsed;
+    const auto hung =
+        hub_->options.drives.check(folder, elapsed, mailbox->silence >= blocked_after);
+    const bool is_stalled = mailbox->silence >= stalled_after;
+    if (hung != mailbox->hung) {
+      mailbox->is_stopped = true;
+      wake_folder(*mailbox);
+      mailbox = follow(folder, hung);
+      hub_->output(FolderStalled{folder, false, hung});
+    } else if (std::exchange(mailbox->is_stalled, is_stalled) != is_stalled) {
+      hub_->output(FolderStalled{folder, is_stalled, hung});
+    }
+  }
+
   void join_ended() {
     for (auto& follower : followers_) {
       if (follower.mailbox->has_ended) {
@@ -129,15 +153,9 @@ class Scanner::Threads final {
     std::unique_lock lock(hub_->mutex);
     while (!hub_->changed.wait_for(lock, period, [this] { return is_stopping_; })) {
       join_ended();
-      const auto patience = hub_->folders.size() > 1 ? stalled_after : stalled_alone_after;
       ScanProgress sum;
-      for (const auto& [folder, mailbox] : hub_->folders) {
-        mailbox->silence =
-            mailbox->is_alive.exchange(false) ? Millis{0} : mailbox->silence + period;
-        const bool is_stalled = mailbox->silence >= patience;
-        if (std::exchange(mailbox->is_stalled, is_stalled) != is_stalled) {
-          hub_->output(FolderStalled{folder, is_stalled});
-        }
+      for (auto& [folder, mailbox] : hub_->folders) {
+        check_folder(folder, mailbox, period);
         sum.done += mailbox->progress.done;
         sum.total += mailbox->progress.total;
       }

@@ -5,6 +5,7 @@
 
 #include "actors/library/catalogue/scan_ports.hpp"
 #include "messages/base/types.hpp"
+#include "nodes/home/scan/drive_monitor.hpp"
 #include "nodes/home/scan/probe_worker.hpp"
 
 #include <cstdint>
@@ -33,10 +34,12 @@ struct ScannerOptions {
   std::function<bool(const std::string& folder)> leads_outside = {};
   /// The folder on whose disk the databases of Apple Photos are copied, without a name.
   std::string scratch = "/var/tmp";
+  DriveMonitor drives = {};  ///< Shared with whoever opens files for requests.
 };
 
 /// Each media folder gets a thread with its first `StartScan`, and is watched from then on. One
-/// more thread notices when a disk stops answering.
+/// more thread notices when a drive hangs or returns, and then gives its media folder a new thread,
+/// because the old one may be stuck.
 class Scanner final {
  public:
   using Output = std::function<void(ScanInput)>;

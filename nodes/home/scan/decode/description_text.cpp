@@ -6,6 +6,7 @@
 #include "nodes/home/scan/decode/capture_time.hpp"
 #include "nodes/home/scan/decode/photo_metadata.hpp"
 #include "nodes/home/scan/decode/prose_text.hpp"
+#include "nodes/home/scan/decode/tag_forms.hpp"
 #include "storage/input/bounded_json.hpp"
 
 #include <algorithm>
@@ -91,7 +92,7 @@ std::string take_nfo_tag(std::string_view& text) {
 std::string nfo_as_xml(std::string_view text) {
   const auto lower = ascii_lower(text);
   auto start = text.size();
-  for (const auto* root : {"<movie", "<episodedetails", "<tvshow", "<musicvideo"}) {
+  for (const auto* root : {"<movie", "<episodedetails", "<tvshow", "<musicvideo", "<markers"}) {
     start = std::min(start, lower.find(root));
   }
   constexpr std::string_view cdata = "<![CDATA[";
@@ -115,6 +116,14 @@ std::string nfo_as_xml(std::string_view text) {
 }
 
 /// The child elements with one of the space-separated `names`.
+std::unique_ptr<xmlDoc, decltype(&xmlFreeDoc)> read_lenient_xml(std::string_view text) {
+  const auto xml = nfo_as_xml(text);
+  return {
+      xmlReadMemory(xml.data(), static_cast<int>(xml.size()), nullptr, "UTF-8",
+                    XML_PARSE_RECOVER | XML_PARSE_NONET | XML_PARSE_NOERROR | XML_PARSE_NOWARNING),
+      &xmlFreeDoc};
+}
+
 XmlElements xml_children(const xmlNode* parent, std::string_view names) {
   XmlElements found;
   for (const auto* node = parent->children; node != nullptr; node = node->next) {
@@ -329,11 +338,7 @@ std::string json_string(const nlohmann::json& value) {
 }  // namespace
 
 ProbeAnswer parse_nfo(std::string_view content) {
-  const auto xml = nfo_as_xml(decode_prose(content));
-  const std::unique_ptr<xmlDoc, decltype(&xmlFreeDoc)> document(
-      xmlReadMemory(xml.data(), static_cast<int>(xml.size()), nullptr, "UTF-8",
-                    XML_PARSE_RECOVER | XML_PARSE_NONET | XML_PARSE_NOERROR | XML_PARSE_NOWARNING),
-      &xmlFreeDoc);
+  const auto document = read_lenient_xml(decode_prose(content));
   const auto* top = document ? xmlDocGetRootElement(document.get()) : nullptr;
   const auto roots =
       top == nullptr ? XmlElements() : xml_children(top, "movie musicvideo episodedetails tvshow");
@@ -412,6 +417,20 @@ ProbeAnswer parse_description(std::string_view extension, std::string_view conte
     return parse_nfo(content);
   }
   return extension == "xmp" ? parse_xmp(content) : parse_takeout_json(content);
+}
+
+std::vector<Chapter> parse_media_markers(std::string_view text) {
+  const auto document = read_lenient_xml(text);
+  const auto* top = document ? xmlDocGetRootElement(document.get()) : nullptr;
+  std::vector<Chapter> chapters;
+  for (const auto* list : top == nullptr ? XmlElements() : xml_children(top, "markers")) {
+    for (const auto* marker : xml_children(list, "marker")) {
+      if (const auto start_ms = chapter_time_ms(nfo_field(marker, {"time"}))) {
+        chapters.push_back({*start_ms, nfo_field(marker, {"name"})});
+      }
+    }
+  }
+  return chapters;
 }
 
 void take_film_tags(const std::function<std::string(const char*)>& tag, ProbeAnswer& answer) {

@@ -7,6 +7,7 @@
 #include <functional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace hearth::home {
 
@@ -21,6 +22,9 @@ inline constexpr std::size_t description_bytes_max = std::size_t{1} << 20U;
 [[nodiscard]] ProbeAnswer parse_xmp(std::string_view content);
 /// Calls the one of these that `extension` names.
 [[nodiscard]] ProbeAnswer parse_description(std::string_view extension, std::string_view content);
+
+/// Reads the tag "OverDrive MediaMarkers", in which audiobooks from libraries keep their chapters.
+[[nodiscard]] std::vector<Chapter> parse_media_markers(std::string_view text);
 
 /// Sets the `FilmFacts` that a video's tags state. The role is `clip` if a camera wrote them.
 /// `tag` returns the value of the tag that FFmpeg names so, or an empty text.

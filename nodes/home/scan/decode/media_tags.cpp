@@ -3,6 +3,7 @@
 #include "actors/library/names/legacy_text.hpp"
 #include "messages/base/text.hpp"
 #include "nodes/home/scan/decode/ascii.hpp"
+#include "nodes/home/scan/decode/description_text.hpp"
 #include "nodes/home/scan/decode/tag_forms.hpp"
 #include "nodes/home/scan/song_files.hpp"
 
@@ -378,6 +379,11 @@ void MediaTags::settle_camera() {
 
 /// A single chapter divides nothing.
 void MediaTags::take_chapters(ProbeAnswer& answer) {
+  if (const auto markers = take("overdrivemediamarkers"); !markers.empty() && chapters_.empty()) {
+    for (auto& chapter : parse_media_markers(markers)) {
+      add_chapter(std::move(chapter));
+    }
+  }
   auto& chapters = answer.details.chapters;
   for (auto& [number, chapter] : chapters_) {
     if (chapter.start_ms < answer.duration_ms) {

@@ -1,6 +1,7 @@
 #include "nodes/home/scan/decode/pixels.hpp"
 
 #include "nodes/home/scan/decode/ascii.hpp"
+#include "nodes/home/scan/probe_answer.hpp"
 
 #include <algorithm>
 #include <cstdlib>

@@ -9,9 +9,6 @@
 
 namespace hearth::home {
 
-/// A larger picture is listed, but not decoded.
-inline constexpr std::int64_t decoded_pixels_max = std::int64_t{1} << 28U;
-
 struct PictureSize {
   std::uint32_t width = 0;
   std::uint32_t height = 0;

@@ -22,6 +22,10 @@ std::string url_path(std::string_view text) {
   return bytes ? display_name(*bytes) : std::string(text);
 }
 
+bool is_binary_byte(char c) {
+  return static_cast<unsigned char>(c) < ' ' && c != '\t';
+}
+
 std::string normal_location(std::string_view entry) {
   if (entry.size() > 1 && entry.front() == '"' && entry.back() == '"') {
     entry = entry.substr(1, entry.size() - 2);
@@ -67,8 +71,7 @@ ProbeAnswer parse_smart_playlist(std::string_view content) {
 ProbeAnswer parse_playlist(std::string_view content) {
   const auto text = decode_name_list(content);
   auto rest = ascii_trim(text);
-  if (rest.find('\0') != std::string_view::npos ||
-      rest.find("#EXT-X-TARGETDURATION") != std::string_view::npos ||
+  if (rest.find("#EXT-X-TARGETDURATION") != std::string_view::npos ||
       rest.find("#EXT-X-STREAM-INF") != std::string_view::npos) {
     return {};
   }
@@ -76,9 +79,14 @@ ProbeAnswer parse_playlist(std::string_view content) {
   answer.readable = true;
   std::multimap<std::uint32_t, std::string> entries;  // By their number in a PLS file.
   std::size_t bytes = 0;
+  std::size_t damaged = 0;
   bool is_pls = false;
   while (!rest.empty() && entries.size() < playlist_items_max && bytes <= playlist_bytes_max) {
     auto line = ascii_trim(take_field(rest, "\r\n"));
+    if (std::ranges::any_of(line, is_binary_byte)) {
+      ++damaged;
+      continue;
+    }
     const auto start = ascii_lower(line.substr(0, 11));
     if (!is_pls && (start == "[playlist]" || start.starts_with("file1="))) {
       is_pls = true;
@@ -96,6 +104,9 @@ ProbeAnswer parse_playlist(std::string_view content) {
     if (!location.empty() && bytes <= playlist_bytes_max) {
       entries.emplace(number, std::move(location));
     }
+  }
+  if (damaged > entries.size()) {
+    return {};  // It is no text at all.
   }
   for (auto& entry : entries) {
     answer.playlist.push_back(std::move(entry.second));
