@@ -4,6 +4,7 @@
 #   MEDIA=/srv/media         the folder with your music, films and photos
 #   PUID=1000                a user and a group that can read that folder
 #   PGID=1000
+#   TZ=Europe/Berlin         your time zone, for clips and photos that state none
 #
 # Then run `docker compose up -d` or `podman-compose up -d`, and open the link that
 # `docker logs hearth` or `podman logs hearth` shows. Keep PUID afterwards: that user owns the data.
@@ -20,6 +21,7 @@ services:
       HEARTH_HOME__LAN_HOST: ${LAN_HOST:?set LAN_HOST to the address of this computer}
       # Only for Docker Desktop, if the home refuses your own network: see install.md.
       HEARTH_HOME__LAN_ANY_CALLER: ${ANY_CALLER:-false}
+      TZ: ${TZ:-UTC}
     user: ${PUID:-1000}:${PGID:-1000}
     volumes:
       - data:/var/lib/hearth

@@ -245,7 +245,7 @@ Result<LinkedItem> LibraryMachine::open_link(const Grant& link, const FamilyScop
   if (files.is_another_item || std::ranges::count(scan_.unsettled_folders(), link.item) != 0) {
     return Error{ErrorCode::item_gone, "what this link was made for is gone"};
   }
-  if (!files.withheld.empty()) {
+  if (!files.withheld.empty() || files.has_alias) {
     const auto known =
         LinkUpdates{index_.items(view), personal_.known(), link_salt_}.followed(link, nullptr);
     const auto narrowed = view.of_account({}, scope_of_given(files, view.store()));

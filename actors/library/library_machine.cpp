@@ -16,6 +16,7 @@ LibraryMachine::LibraryMachine(std::string home_name, std::vector<std::string> m
       log_(limits.snapshot_after),
       index_file_(std::move(limits.index)),
       catalogue_(std::move(media_folders)),
+      index_(std::move(limits.zone)),
       folders_(folder_key),
       covered_(std::move(limits.covered)) {}
 

@@ -3,6 +3,7 @@
 #include "actors/library/catalogue/scan_ports.hpp"
 #include "actors/library/entries/library_scope.hpp"
 #include "actors/library/lists/index_port.hpp"
+#include "actors/library/names/home_zone.hpp"
 #include "messages/base/ids.hpp"
 #include "messages/home/item.hpp"
 
@@ -18,6 +19,7 @@ struct LibraryLimits {
   IndexPort index = {};
   /// The configured folders that are not scanned, each with its place in a media folder that is.
   std::map<std::string, LibraryPlace> covered = {};
+  HomeZone zone = {};
 };
 
 /// Reports a play, or the erasure of a person's data, to services such as scrobbling.

@@ -6,6 +6,7 @@
 #include "actors/library/entries/scan_scope.hpp"
 #include "actors/library/names/text_folding.hpp"
 #include "actors/library/works/film_work.hpp"
+#include "actors/library/works/hard_links.hpp"
 #include "actors/library/works/likeness.hpp"
 #include "actors/library/works/recording.hpp"
 
@@ -339,10 +340,12 @@ void RecordingTracker::add_copy(Slot former, Slot copy, const LibraryItems& item
   const auto heir = listed_id_of(store.at(copy).id, items);
   const Recording before(known, former);
   const Recording after(store, copy);
+  // The names of one file have shared their plays already.
+  const bool adds_plays = entry.kind != ItemKind::video && !are_one_file(entry, store.at(copy));
   found.successions[entry.id] = {.former = entry.id,
                                  .length_ms = entry.duration_ms,
                                  .heirs = {{heir}},
-                                 .adds_plays = entry.kind != ItemKind::video,
+                                 .adds_plays = adds_plays,
                                  .is_guess = is_mere_likeness(before, after) ||
                                              !is_upgrade(known.entry(former), store.entry(copy)),
                                  .is_on_other_album = before.album != after.album};

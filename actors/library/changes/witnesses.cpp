@@ -112,7 +112,7 @@ ItemId song_of_displaced(const StoredEntry& before, const CatalogueStore& known,
       return disc_of(store, file) == disc_of(known, song) &&
              (has_other_year ||
               (song.track != 0 && song.track == file.track &&
-               caseless(known.text(song.album)) == caseless(store.text(file.album))));
+               tag_key(known.text(song.album)) == tag_key(store.text(file.album))));
     });
   });
   // An album that has most of the deleted songs is a copy or a reissue.
@@ -121,7 +121,7 @@ ItemId song_of_displaced(const StoredEntry& before, const CatalogueStore& known,
     return store.find(song.id) == no_slot && has_file([&](const StoredEntry& file) {
              const auto [shorter, longer] = std::minmax(song.duration_ms, file.duration_ms);
              return longer - shorter <= silence_ms_max &&
-                    caseless(file.title()) == caseless(song.title());
+                    tag_key(file.title()) == tag_key(song.title());
            });
   });
   if (!is_rival || 2 * songs.size() < count) {

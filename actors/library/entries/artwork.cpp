@@ -42,9 +42,18 @@ bool is_in_scans_folder(const CatalogueStore& store, const StoredEntry& entry) {
                         {"art", "artwork", "booklet", "cover", "covers", "scan", "scans"});
 }
 
+/// Jellyfin and Emby save the pictures of a season's episodes in its folder "metadata".
+bool is_in_metadata_folder(const CatalogueStore& store, const StoredEntry& entry) {
+  return folder_name_of(store, entry) == "metadata";
+}
+
+bool is_in_artwork_folder(const CatalogueStore& store, const StoredEntry& entry) {
+  return is_in_scans_folder(store, entry) || is_in_metadata_folder(store, entry);
+}
+
 /// The folder whose files decide if `entry` is artwork: its own, or the one above a "Scans" folder.
 ItemId deciding_folder(const CatalogueStore& store, const StoredEntry& entry) {
-  const auto own = is_undated_image(entry) && is_in_scans_folder(store, entry)
+  const auto own = is_undated_image(entry) && is_in_artwork_folder(store, entry)
                        ? store.find(entry.parent)
                        : no_slot;
   return own == no_slot ? entry.parent : store.at(own).parent;
@@ -128,7 +137,7 @@ Slot ArtworkJudge::subject_of(const StoredEntry& entry) {
   const auto folder = deciding_folder(store_, entry);
   const auto& subjects = subjects_in(folder);
   if (folder != entry.parent) {
-    return subjects.music;
+    return is_in_metadata_folder(store_, entry) ? subjects.film : subjects.music;
   }
   if (subjects.film != no_slot) {
     const auto namesake = subjects.videos.find(ascii_lower(name_stem(entry.name())));
@@ -159,7 +168,7 @@ std::vector<Slot> AmbiguousImages::update(const CatalogueStore& store,
       return may_be_motion(entry);
     }
     const auto name = artwork_name(entry.name());
-    return name == ArtworkName::none ? is_in_scans_folder(store, entry)
+    return name == ArtworkName::none ? is_in_artwork_folder(store, entry)
                                      : name < ArtworkName::unless_dated;
   };
   ArtworkJudge judge(store);

@@ -461,8 +461,13 @@ bool CatalogueStore::is_in(const LibraryScope& scope, Slot slot) const {
     return scope.is_all();
   }
   const auto& stored = entries_[slot];
+  // A place is a folder, or one file of a link that withholds others beside it.
+  const auto is_place = [&](const LibraryPlace& place) {
+    return place.path.ends_with(stored.name()) && place.folder == text(stored.folder) &&
+           place.path == path(slot);
+  };
   return scope.contains(text(stored.folder), text(stored.directory)) ||
-         (stored.is_folder() && scope.contains(text(stored.folder), path(slot)));
+         std::ranges::any_of(scope.places(), is_place);
 }
 
 }  // namespace hearth::home

@@ -8,6 +8,7 @@
 #include "actors/library/names/catalogue_order.hpp"
 #include "actors/library/names/text_folding.hpp"
 
+#include <algorithm>
 #include <initializer_list>
 #include <tuple>
 
@@ -19,6 +20,13 @@ namespace {
 constexpr std::uint64_t motion_ms_max = 6000;
 /// The iCloud downloader adds this to the name of a Live Photo's video.
 constexpr std::string_view motion_suffix = "_HEVC";
+/// Apple Photos names the still after a UUID, and adds this for the video.
+constexpr std::string_view apple_motion_suffix = "_3";
+
+bool is_uuid_stem(std::string_view stem) {
+  return stem.size() == 36 && std::ranges::count(stem, '-') == 4 &&
+         stem.find_first_not_of("0123456789ABCDEFabcdef-") == std::string_view::npos;
+}
 
 /// Tries the path `start` with each of `endings`, in the media folder of `neighbour`. Returns the
 /// first entry that exists and for which `accepts` is true, or `no_slot`.
@@ -95,6 +103,9 @@ Slot still_of(const CatalogueStore& store, const StoredEntry& video) {
   auto start = path_without_extension(store, video);
   if (start.ends_with(motion_suffix)) {
     start.resize(start.size() - motion_suffix.size());
+  } else if (auto stem = name_stem(video.name()); stem.ends_with(apple_motion_suffix)) {
+    stem.remove_suffix(apple_motion_suffix.size());
+    start.resize(start.size() - (is_uuid_stem(stem) ? apple_motion_suffix.size() : 0));
   }
   return find_with_ending(store, video, start,
                           {".HEIC", ".heic", ".JPG", ".jpg", ".JPEG", ".jpeg", ".HEIF", ".heif"},
@@ -106,9 +117,13 @@ Slot motion_of(const CatalogueStore& store, const StoredEntry& still) {
   if (extension == "png" || extension == "gif" || extension == "webp") {
     return no_slot;
   }
-  return find_with_ending(store, still, path_without_extension(store, still),
-                          {".MOV", ".mov", ".MP4", ".mp4", "_HEVC.MOV"},
-                          [&](Slot video) { return is_live_photo(still, store.at(video)); });
+  const auto start = path_without_extension(store, still);
+  const auto fits = [&](Slot video) { return is_live_photo(still, store.at(video)); };
+  const auto video =
+      find_with_ending(store, still, start, {".MOV", ".mov", ".MP4", ".mp4", "_HEVC.MOV"}, fits);
+  return video == no_slot && is_uuid_stem(name_stem(still.name()))
+             ? find_with_ending(store, still, start, {"_3.mov", "_3.MOV"}, fits)
+             : video;
 }
 
 std::vector<Slot> images_named_like(const CatalogueStore& store, const StoredEntry& video) {
@@ -149,6 +164,12 @@ ItemId SeenSeries::id() const {
 ItemId SeenSeries::season_id(std::uint32_t season) const {
   const auto [name, detail] = series_name(*this);
   return group_id(Collection::season, name, detail + ' ' + std::to_string(season));
+}
+
+std::pair<ItemId, ItemId> SeenSeries::exact_ids(std::uint32_t season) const {
+  const auto [name, detail] = series_name(*this);
+  return {exact_group_id(Collection::series, name, detail),
+          exact_group_id(Collection::season, name, detail + ' ' + std::to_string(season))};
 }
 
 SeenSeries series_of(const CatalogueStore& store, const LibraryScope& scope,

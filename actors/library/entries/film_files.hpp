@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 namespace hearth::home {
@@ -40,6 +41,8 @@ struct SeenSeries {
 
   [[nodiscard]] ItemId id() const;
   [[nodiscard]] ItemId season_id(std::uint32_t season) const;
+  /// The `exact_group_id` of the series and of a season.
+  [[nodiscard]] std::pair<ItemId, ItemId> exact_ids(std::uint32_t season) const;
 };
 
 [[nodiscard]] SeenSeries series_of(const CatalogueStore& store, const LibraryScope& scope,

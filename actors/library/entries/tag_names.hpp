@@ -25,12 +25,12 @@ class TagNames {
 
   void add(std::string_view tag) {
     for (const auto name : split_(tag)) {
-      names_.insert(caseless(name));
+      names_.insert(tag_key(name));
     }
   }
 
   [[nodiscard]] bool has_name(std::string_view name) const {
-    return names_.contains(caseless(name));
+    return names_.contains(tag_key(name));
   }
 
   [[nodiscard]] bool has(TextId tag) {

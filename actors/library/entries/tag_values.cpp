@@ -63,6 +63,18 @@ std::pair<std::size_t, std::size_t> next_separator(
   return {at, at};
 }
 
+ItemId id_of_keys(Collection collection, std::string_view name, std::string_view artist) {
+  std::string input;
+  input.reserve(16 + name.size() + artist.size());
+  input.append("hearth group 1")
+      .append(1, static_cast<char>(collection))
+      .append(name)
+      .append(1, '\n')
+      .append(artist);
+  return seal::digest_as<ItemId>(
+      {reinterpret_cast<const std::uint8_t*>(input.data()), input.size()});
+}
+
 }  // namespace
 
 std::vector<std::string_view> split_tag(std::string_view tag,
@@ -193,15 +205,11 @@ std::string month_of(const StoredEntry& entry, std::int32_t utc_offset_min) {
 }
 
 ItemId group_id(Collection collection, std::string_view name, std::string_view artist) {
-  std::string input;
-  input.reserve(16 + name.size() + artist.size());
-  input.append("hearth group 1")
-      .append(1, static_cast<char>(collection))
-      .append(caseless(name))
-      .append(1, '\n')
-      .append(caseless(artist));
-  return seal::digest_as<ItemId>(
-      {reinterpret_cast<const std::uint8_t*>(input.data()), input.size()});
+  return id_of_keys(collection, tag_key(name), tag_key(artist));
+}
+
+ItemId exact_group_id(Collection collection, std::string_view name, std::string_view artist) {
+  return id_of_keys(collection, caseless(name), caseless(artist));
 }
 
 }  // namespace hearth::home

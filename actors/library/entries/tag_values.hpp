@@ -50,5 +50,9 @@ struct DiscName {
 /// `name`. Favourites store these ids, so the derivation (docs/dev/formats/views.md) is fixed.
 [[nodiscard]] ItemId group_id(Collection collection, std::string_view name,
                               std::string_view artist = {});
+/// The id that releases up to 0.9 gave, which told look-alike punctuation apart. Marks, links and
+/// apps may still hold it.
+[[nodiscard]] ItemId exact_group_id(Collection collection, std::string_view name,
+                                    std::string_view artist = {});
 
 }  // namespace hearth::home

@@ -24,7 +24,11 @@ Slot LibraryGroups::find(const ItemId& id) const {
   }
   for (auto at = by_other_id_.lower_bound({id, 0}); at != by_other_id_.end() && at->first == id;
        ++at) {
-    found = found == no_slot || groups_[at->second].id < groups_[found].id ? at->second : found;
+    // A later edition of an album shares the first one's names, but never had their id.
+    const auto rank = [this](Slot group) {
+      return std::pair(first_editions_.contains(group), groups_[group].id);
+    };
+    found = found == no_slot || rank(at->second) < rank(found) ? at->second : found;
   }
   return found;
 }
@@ -133,7 +137,7 @@ void LibraryGroups::divide(const CatalogueStore& store, const LibraryScope& scop
   }
   const bool is_compilation =
       std::ranges::any_of(tracks, [&](Slot track) { return store.at(track).is_compilation; }) ||
-      caseless(main_artist(credits_.credit(store, tracks.front()))) == caseless(various_artists);
+      tag_key(main_artist(credits_.credit(store, tracks.front()))) == tag_key(various_artists);
   auto editions = album_title(store, scope, store.at(tracks.front())).empty()
                       ? std::vector<AlbumEdition>()
                       : editions_among(store, tracks, is_compilation);
@@ -194,6 +198,7 @@ std::vector<Slot> LibraryGroups::summarise(const CatalogueStore& store, const Li
       summarise_series(store, scope, *this, groups_[slot]);
     } else {
       summarise_albums(groups_[slot]);
+      note_spellings(slot);
     }
     changed.push_back(slot);
   }
@@ -348,26 +353,46 @@ ItemId LibraryGroups::artist_id(const ArtistCredit& credit) const {
 }
 
 void LibraryGroups::note_other_ids(const CatalogueStore& store, Slot album) {
-  if (const auto former = other_ids_.extract(album)) {
-    for (const auto& id : former.mapped()) {
-      by_other_id_.erase({id, album});
-    }
-  }
   std::set<std::pair<std::string_view, std::string_view>> names;
   for (const auto file : files(album)) {
     const auto& entry = store.at(file);
+    const auto& title = store.text(entry.album);
     const auto credit = credits_.own_credit(store, file);
-    if (entry.album == TextId::empty ? !credit.empty() || entry.genre != TextId::empty
-                                     : credit != credits_.credit(store, file)) {
-      names.emplace(store.text(entry.album), credit);
+    if (entry.album == TextId::empty
+            ? !credit.empty() || entry.genre != TextId::empty
+            : credit != credits_.credit(store, file) || has_lookalike_punctuation(title) ||
+                  has_lookalike_punctuation(credit)) {
+      names.emplace(title, credit);
     }
   }
+  std::set<ItemId> ids;
   for (const auto& [title, credit] : names) {
-    const auto id = group_id(Collection::album, album_title(title), main_artist(credit));
-    if (id != groups_[album].id) {
-      other_ids_[album].insert(id);
-      by_other_id_.emplace(id, album);
+    ids.insert({group_id(Collection::album, album_title(title), main_artist(credit)),
+                exact_group_id(Collection::album, album_title(title), main_artist(credit))});
+  }
+  set_other_ids(album, std::move(ids));
+}
+
+void LibraryGroups::note_spellings(Slot holder) {
+  std::set<ItemId> ids;
+  for (const auto& [album, link] : groups_[holder].albums) {
+    if (has_lookalike_punctuation(link.spelling)) {
+      ids.insert(exact_group_id(groups_[holder].collection, link.spelling));
     }
+  }
+  set_other_ids(holder, std::move(ids));
+}
+
+void LibraryGroups::set_other_ids(Slot group, std::set<ItemId> ids) {
+  if (const auto former = other_ids_.extract(group)) {
+    for (const auto& id : former.mapped()) {
+      by_other_id_.erase({id, group});
+    }
+  }
+  ids.erase(groups_[group].id);
+  for (const auto& id : ids) {
+    by_other_id_.emplace(id, group);
+    other_ids_[group].insert(id);
   }
 }
 
@@ -418,9 +443,9 @@ TextTags LibraryGroups::tags(const CatalogueStore& store, const LibraryGroup& gr
     }
   };
   if (group.witness != no_slot && group.collection == Collection::artist) {
-    const auto name = caseless(group.title);
+    const auto name = tag_key(group.title);
     for (const auto& credit : credits(store, group.witness)) {
-      if (caseless(credit.name) == name) {
+      if (tag_key(credit.name) == name) {
         add("artistsort", credit.sort_name);
         add("musicbrainz_artistid", credit.musicbrainz_id);
       }

@@ -74,7 +74,8 @@ class LibraryGroups {
   [[nodiscard]] std::size_t backlog() const { return stale_.size() + stale_holders_.size(); }
 
   /// Finds a group by id, or returns `no_slot`. An album is also found by the id that a track's own
-  /// tags would give it, so that favourites saved under such an id still resolve.
+  /// tags would give it, and any group by its `exact_group_id`s, so that favourites and links saved
+  /// under such an id still resolve.
   [[nodiscard]] Slot find(const ItemId& id) const;
   [[nodiscard]] const LibraryGroup& at(Slot group) const { return groups_[group]; }
   [[nodiscard]] Slot slot_count() const { return static_cast<Slot>(groups_.size()); }
@@ -125,6 +126,8 @@ class LibraryGroups {
                                         const StampOf& stamp_of) const;
   void divide_artists();
   void note_other_ids(const CatalogueStore& store, Slot album);
+  void note_spellings(Slot holder);
+  void set_other_ids(Slot group, std::set<ItemId> ids);
 
   std::deque<LibraryGroup> groups_;
   std::vector<Slot> free_;

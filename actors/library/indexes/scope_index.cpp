@@ -30,7 +30,7 @@ std::uint32_t entry_stamp(const CatalogueStore& store, const LibraryScope& scope
   };
   // `version` and `probe_version` identify the file and its parser, and so cover unhashed metadata.
   mix(id_hash(entry.version.view()), entry.probe_version, entry.added_at_ms, hash(entry.name()),
-      hash(entry.title()), store.is_unavailable(slot));
+      hash(entry.title()), store.is_unavailable(slot), entry.disk.links);
   mix(store.hash_of(entry.artist), store.hash_of(entry.album), store.hash_of(entry.genre));
   mix(entry.kind, entry.is_audiobook, entry.track, entry.disc, entry.year, entry.rating,
       entry.duration_ms, entry.size);
@@ -189,11 +189,14 @@ bool ScopeIndex::catch_up(const CatalogueStore& store, WorkBudget& budget) {
     if (!store.is_used(slot) || (!entry.is_folder() && place == outside)) {
       continue;
     }
-    if (!store.is_in(scope_, slot)) {
-      outside = place;
-    } else {
+    const auto is_beside = [&](const LibraryPlace& own) {
+      return split_path(own.path).first == store.text(entry.directory);
+    };
+    if (store.is_in(scope_, slot)) {
       budget.spend(entry_units);
       slots.push_back(slot);
+    } else if (std::ranges::none_of(scope_.places(), is_beside)) {
+      outside = place;
     }
   }
   update(store, slots);
@@ -215,7 +218,8 @@ void ScopeIndex::touch_marks(const CatalogueStore& store, const CatalogueStore& 
     const auto slot = store.find(id);
     touch(Ref::Table::entries, slot);
     touch(Ref::Table::entries, cards_.lead_of(slot));
-    touch(Ref::Table::groups, slot == no_slot ? groups_.find(id) : groups_.group_of(slot));
+    touch(Ref::Table::groups,
+          slot == no_slot ? groups_.find(id) : groups_.group_of(cards_.lead_of(slot)));
     touch(Ref::Table::missing, slot == no_slot ? known.find(id) : no_slot);
   }
   lists_.containers.forget(account);
@@ -352,7 +356,7 @@ const TimeZones& ScopeIndex::zones(const CatalogueStore& store) {
 }
 
 ItemId ScopeIndex::album_of(Slot track) const {
-  const auto group = groups_.group_of(track);
+  const auto group = groups_.group_of(cards_.hard_links().best_name(track));
   return group == no_slot ? ItemId{} : groups_.at(group).id;
 }
 

@@ -44,10 +44,11 @@ struct ScopeLists {
 /// see. It indexes no entry outside the scope, so no album, count, picture or revision reveals one.
 class ScopeIndex {
  public:
-  explicit ScopeIndex(LibraryScope scope) : scope_(std::move(scope)) {}
+  ScopeIndex(LibraryScope scope, HomeZone zone)
+      : scope_(std::move(scope)), zones_(std::move(zone)) {}
   /// Makes the index of a part of the library. `whole` indexes all of it, and must outlive this.
   ScopeIndex(LibraryScope scope, const ScopeIndex& whole)
-      : scope_(std::move(scope)), groups_(&whole.groups_) {
+      : scope_(std::move(scope)), groups_(&whole.groups_), zones_(whole.zones_.home()) {
     lists_.smart = whole.lists_.smart;
   }
 

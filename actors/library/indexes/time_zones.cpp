@@ -104,8 +104,8 @@ std::vector<Slot> TimeZones::settle(const CatalogueStore& store) {
     if (zone.distance_s > zone_day_s) {
       zone = nearest_zone(by_time, TextId::empty, file);
     }
-    // The nearest zone is used for sorting however far away in time it is, because a cut-off would
-    // separate photos taken together. It is shown to users only if it is within three days.
+    // A zone is shown only if it is within three days. If the home has none, the nearest is used
+    // for sorting however far away in time it is.
     const Borrowed borrowed{static_cast<std::int16_t>(zone.offset_min),
                             zone.distance_s <= 3 * zone_day_s};
     const auto before = std::exchange(borrowed_[slot], borrowed);
@@ -121,28 +121,43 @@ bool TimeZones::may_change_months() const {
   return is_stale_ && !files_.members(month_borrowers).empty();
 }
 
+std::optional<std::int32_t> TimeZones::inferred(const CatalogueStore& store, Slot slot) const {
+  const auto& file = store.at(slot);
+  if (const auto borrowed = borrowed_.get(slot); borrowed.is_near) {
+    return borrowed.offset_min;
+  }
+  // A file without a date is listed by its mtime, which is in UTC.
+  const bool is_local = file.has_taken_at && file.clock == ClockKind::local;
+  if (home_ && (is_local || !file.has_taken_at || file.clock == ClockKind::utc)) {
+    return home_(home::date_of(file), is_local);
+  }
+  return std::nullopt;
+}
+
 std::string TimeZones::month_of(const CatalogueStore& store, Slot slot) const {
   const auto& file = store.at(slot);
-  const auto borrowed = borrowed_.get(slot);
-  const bool borrows = file.clock == ClockKind::utc && borrowed.is_near;
-  return home::month_of(file, borrows ? borrowed.offset_min : file.utc_offset_min);
+  const bool is_in_utc = file.clock == ClockKind::utc || !file.has_taken_at;
+  return home::month_of(file, is_in_utc ? inferred(store, slot).value_or(0) : file.utc_offset_min);
 }
 
 std::int64_t TimeZones::date_of(const CatalogueStore& store, Slot slot) const {
   const auto& file = store.at(slot);
-  const auto offset_min = file.clock == ClockKind::local ? borrowed_.get(slot).offset_min : 0;
+  if (file.clock != ClockKind::local) {
+    return home::date_of(file);
+  }
+  const auto offset_min = inferred(store, slot).value_or(borrowed_.get(slot).offset_min);
   return home::date_of(file) - std::int64_t{60} * offset_min;
 }
 
-void TimeZones::describe(Slot slot, Item& item) const {
-  const auto borrowed = borrowed_.get(slot);
-  if (!borrowed.is_near || !item.taken_at_s) {
+void TimeZones::describe(const CatalogueStore& store, Slot slot, Item& item) const {
+  const auto offset_min = inferred(store, slot);
+  if (!offset_min || !item.taken_at_s) {
     return;
   }
   if (item.details.clock == ClockKind::local) {
-    *item.taken_at_s -= std::int64_t{60} * borrowed.offset_min;
+    *item.taken_at_s -= std::int64_t{60} * *offset_min;
   }
-  item.details.utc_offset_min = borrowed.offset_min;
+  item.details.utc_offset_min = *offset_min;
 }
 
 }  // namespace hearth::home

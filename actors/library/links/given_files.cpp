@@ -179,6 +179,26 @@ bool is_given(const Grant& link, const CatalogueStore& store, Slot file) {
   return holds(link.reach.files, content_of(store, file));
 }
 
+const StoredFields& folder_for_link(const CatalogueStore& store, Slot file) {
+  const auto& entry = store.at(file);
+  const auto folder = store.find(store.text(entry.folder), filing_folder(store, entry));
+  return folder == no_slot ? entry : store.at(folder);
+}
+
+bool is_sampled(const Grant& link, const CatalogueStore& store, Slot file) {
+  const auto own = content_of(store, file);
+  return own.fingerprint != 0 &&
+         std::ranges::any_of(link.contents, [&own](const ContentMark& each) {
+           return own.fingerprint == each.fingerprint || have_same_data(own, each);
+         });
+}
+
+std::set<ItemId> folders_of(const Grant& link) {
+  std::set<ItemId> folders(link.reach.folders.begin(), link.reach.folders.end());
+  folders.insert(link.reach.more_folders.begin(), link.reach.more_folders.end());
+  return folders;
+}
+
 std::vector<Slot> files_below(Ref root, const LibraryItems& items) {
   std::set<Slot> files;
   for (Refs waiting{root}; !waiting.empty();) {
@@ -257,6 +277,9 @@ void Arrivals::note(const CatalogueEvent& event, const CatalogueStore& store) {
   const auto* changed = std::get_if<ItemChanged>(&event);
   if (const auto slot = removed != nullptr ? store.find(removed->item) : no_slot; slot != no_slot) {
     departed_.insert({store.at(slot).fingerprint, store.at(slot).sound, store.at(slot).proof});
+    if (store.at(slot).disk.links != 0) {
+      unlinked_.emplace(store.at(slot).fingerprint, store.at(slot).inode);
+    }
   }
   if (added == nullptr && changed == nullptr) {
     return;
@@ -297,6 +320,13 @@ void Arrivals::index(const CatalogueStore& store, std::uint64_t salt) {
            std::set<std::uint64_t>{row.fingerprint, row.sound, row.proof, row.successor_key}) {
         by_key_.emplace(key, arrival);
       }
+    }
+  }
+  const auto unlinked = std::exchange(unlinked_, {});
+  for (const auto slot : unlinked.empty() ? std::vector<Slot>() : store.slots()) {
+    const auto found = unlinked.find(store.at(slot).fingerprint);
+    if (found != unlinked.end() && found->second == store.at(slot).inode) {
+      other_names_.emplace(found->first, slot);
     }
   }
   by_key_.erase(0);  // Zero means that a key is unknown.
@@ -368,6 +398,9 @@ std::vector<Slot> Arrivals::with_content(const ContentMark& mark) const {
     for (auto [at, end] = by_key_.equal_range(key); at != end; ++at) {
       found.push_back(at->second.slot);
     }
+  }
+  for (auto [at, end] = other_names_.equal_range(mark.fingerprint); at != end; ++at) {
+    found.push_back(at->second);
   }
   std::ranges::sort(found);  // The result must not depend on the hash table's order.
   return found;

@@ -7,6 +7,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <unordered_map>
 #include <unordered_set>
 #include <vector>
@@ -44,6 +45,12 @@ void give_files(const CatalogueStore& store, const std::vector<Slot>& files, std
 /// plain playlist. Folders, albums, series and smart playlists also serve what is added later.
 [[nodiscard]] bool is_closed(Ref ref, const LibraryItems& items);
 [[nodiscard]] bool is_given(const Grant& link, const CatalogueStore& store, Slot file);
+/// Whether `file` has the content of one of the few by which a share link recognises its item.
+[[nodiscard]] bool is_sampled(const Grant& link, const CatalogueStore& store, Slot file);
+/// Returns the folder by which a share link decides whether it covers `file`: an episode's series
+/// folder, or else the file's own. If no scan has listed that folder yet, returns `file`'s entry.
+[[nodiscard]] const StoredFields& folder_for_link(const CatalogueStore& store, Slot file);
+[[nodiscard]] std::set<ItemId> folders_of(const Grant& link);
 /// Returns the filter that hides from a share link the files that its owner has not approved. It
 /// must not outlive `items.store()`.
 [[nodiscard]] LinkApproval approval_of(const Grant& link, const LibraryItems& items);
@@ -69,8 +76,8 @@ class Arrivals {
   /// Adds to a share link's allowed files (`reach`) the scan's new files that are better copies of
   /// them, or that are its songs after being both moved and retagged.
   void admit(const CatalogueStore& store, std::uint64_t salt, LinkReach& reach);
-  /// Returns the scan's new files with the fingerprint or audio hash in `mark`. Call it after
-  /// `admit`, which builds the lookup table.
+  /// Returns the scan's new files with the fingerprint or audio hash in `mark`, and the remaining
+  /// names of a deleted hard link to it. Call it after `admit`, which builds the lookup table.
   [[nodiscard]] std::vector<Slot> with_content(const ContentMark& mark) const;
   [[nodiscard]] bool has_departed(std::uint64_t fingerprint) const {
     return departed_.contains(fingerprint);
@@ -88,6 +95,10 @@ class Arrivals {
   [[nodiscard]] bool is_first_of(std::uint64_t content, const CatalogueStore& store);
 
   std::vector<Arrival> noted_;
+  /// The inodes of the hard links that the scan removed, and the names that are left of their
+  /// files. Both are keyed by fingerprint.
+  std::unordered_map<std::uint64_t, std::uint64_t> unlinked_;
+  std::unordered_multimap<std::uint64_t, Slot> other_names_;
   std::unordered_set<std::uint64_t> departed_;  ///< Hashes of removed or replaced content.
   /// The scan's new files, by their content hashes and by the keys that identify better copies.
   std::unordered_multimap<std::uint64_t, Arrival> by_key_;

@@ -3,11 +3,13 @@
 #include "actors/library/catalogue/merged_items.hpp"
 #include "actors/library/entries/film_files.hpp"
 #include "actors/library/links/link_offers.hpp"
+#include "actors/library/links/merged_groups.hpp"
 #include "actors/library/lists/series_progress.hpp"
 #include "actors/library/marks/entry_origins.hpp"
 #include "actors/library/works/recording.hpp"
 
 #include <algorithm>
+#include <iterator>
 #include <map>
 #include <set>
 #include <utility>
@@ -21,22 +23,6 @@ bool is_known_by_id(Ref ref, const LibraryItems& items) {
   return items.is_folder(ref) || (!ref.is_entry() && !ref.is_group());
 }
 
-/// Returns the folder by which a share link decides whether it covers `file`: an episode's series
-/// folder, or else the file's own. If no scan has listed that folder yet, returns `file`'s entry.
-const StoredFields& folder_for_link(const CatalogueStore& store, Slot file) {
-  const auto& entry = store.at(file);
-  const auto folder = store.find(store.text(entry.folder), filing_folder(store, entry));
-  return folder == no_slot ? entry : store.at(folder);
-}
-
-bool is_sampled(const Grant& link, const CatalogueStore& store, Slot file) {
-  const auto own = content_of(store, file);
-  return own.fingerprint != 0 &&
-         std::ranges::any_of(link.contents, [&own](const ContentMark& each) {
-           return own.fingerprint == each.fingerprint || have_same_data(own, each);
-         });
-}
-
 /// Whether `files` are still what was shared: one matches the link's sampled hashes, if it has any.
 bool fits_link(const std::vector<Slot>& files, const Grant& link, const CatalogueStore& store) {
   return link.contents.empty() ||
@@ -47,12 +33,6 @@ bool are_all_given(const std::vector<Slot>& files, const Grant& link, const Cata
   return std::ranges::all_of(files, [&](Slot file) {
     return is_given(link, store, file) || is_sampled(link, store, file);
   });
-}
-
-std::set<ItemId> folders_of(const Grant& link) {
-  std::set<ItemId> folders(link.reach.folders.begin(), link.reach.folders.end());
-  folders.insert(link.reach.more_folders.begin(), link.reach.more_folders.end());
-  return folders;
 }
 
 void give_folders(const std::vector<Slot>& files, const CatalogueStore& store, Grant& link) {
@@ -193,7 +173,8 @@ void follow_renaming(Grant& link, const LibraryItems& items) {
   for (const auto file : files_in_reach(link, items.store())) {
     by_group[linked_group(link, file, items)].push_back(file);
   }
-  for (const auto& [group, files] : by_group) {
+  for (auto& [group, files] : by_group) {
+    take_other_spellings(files, link, items.store());
     if (!group.is_zero() && are_all_given(files, link, items.store())) {
       link.item = group;
     }
@@ -312,12 +293,15 @@ LinkedFiles files_of_link(const Grant& link, const LibraryItems& items) {
   const auto known = with_known_reach(link, items);
   const auto folders = folders_of(known);
   LinkedFiles files;
-  for (const auto file : files_below(*ref, items)) {
+  for (const auto file : files_of_group(*ref, known, items)) {
     const bool is_in_reach =
         folders.contains(folder_for_link(store, file).id) ||
         (store.at(file).kind == ItemKind::audio && are_all_given({file}, known, store));
     (is_in_reach ? files.given : files.withheld).push_back(file);
+    files.has_alias = files.has_alias || items.index().cards().hard_links().is_alias(file);
   }
+  std::ranges::copy(take_other_spellings(files.given, known, store),
+                    std::back_inserter(files.withheld));
   files.is_another_item = files.given.empty();
   return files;
 }
@@ -361,7 +345,9 @@ Grant LinkUpdates::approved(Grant link) const {
   reach.personal_revision = items.view().personal().revision();
   reach.files_revision = items.view().followed_files().revision();
   if (const auto ref = items.find(link.item); ref && ref->is_group()) {
-    give_folders(files_below(*ref, items), items.store(), link);
+    auto files = files_of_group(*ref, link, items);
+    give_folders(files, items.store(), link);
+    add_rows(rows_of(items.store(), take_other_spellings(files, link, items.store()), salt), reach);
   } else if (ref && reach.has_files && is_closed(*ref, items) && !is_lost(link, items)) {
     std::erase_if(reach.files,
                   [&](const GivenFile& each) { return each.is_spare || items.is_media(*ref); });
@@ -434,7 +420,7 @@ Grant LinkUpdates::followed(Grant link, Arrivals* arrivals) const {
   const auto ref = items.find(link.item);
   if (ref && ref->is_group()) {
     link.reach.is_series = items.groups().at(ref->slot()).collection == Collection::series;
-    follow_move(link, files_below(*ref, items), store);
+    follow_move(link, files_of_group(*ref, link, items), store);
   }
   const auto files = files_of_link(link, items);
   if (!ref || files.is_another_item) {

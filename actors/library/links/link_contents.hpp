@@ -17,6 +17,7 @@ struct LinkedFiles {
   bool is_another_item = false;  ///< The link's id now names content that was never shared.
   std::vector<Slot> given = {};
   std::vector<Slot> withheld = {};
+  bool has_alias = false;  ///< The whole library lists one of them under another name.
 };
 
 // In all functions of this header, `items` is the library as the share link's owner sees it.

@@ -209,10 +209,12 @@ struct CatalogueIndex::State {
   SearchIndex texts;
   UntaggedTracks untagged;
   AmbiguousImages images;
-  ScopeIndex whole{LibraryScope::all()};
+  ScopeIndex whole;
   std::list<ScopeIndex> guests;  ///< The most recently used comes first.
 
-  State() { whole.lists().smart = std::make_shared<SmartLists>(whole, guests); }
+  explicit State(HomeZone zone) : whole(LibraryScope::all(), std::move(zone)) {
+    whole.lists().smart = std::make_shared<SmartLists>(whole, guests);
+  }
 
   void for_each_scope(const std::function<void(ScopeIndex&)>& visit) {
     visit(whole);
@@ -220,7 +222,9 @@ struct CatalogueIndex::State {
   }
 };
 
-CatalogueIndex::CatalogueIndex() : state_(std::make_unique<State>()) {}
+CatalogueIndex::CatalogueIndex() : CatalogueIndex(HomeZone()) {}
+CatalogueIndex::CatalogueIndex(HomeZone zone)
+    : zone_(std::move(zone)), state_(std::make_unique<State>(zone_)) {}
 CatalogueIndex::CatalogueIndex(CatalogueIndex&& other) noexcept = default;
 CatalogueIndex& CatalogueIndex::operator=(CatalogueIndex&& other) noexcept = default;
 CatalogueIndex::~CatalogueIndex() = default;
@@ -252,7 +256,7 @@ void CatalogueIndex::update(const CatalogueStore& store, const std::vector<Slot>
 }
 
 void CatalogueIndex::restore(const CatalogueMachine& machine) {
-  state_ = std::make_unique<State>();
+  state_ = std::make_unique<State>(zone_);
   update(machine.store(), machine.store().slots());
 }
 
@@ -282,7 +286,7 @@ void CatalogueIndex::transfer_marked_lists(ImageStream& image) {
 
 void CatalogueIndex::load(const CatalogueMachine& machine, ImageStream& image) {
   const auto& store = machine.store();
-  state_ = std::make_unique<State>();
+  state_ = std::make_unique<State>(zone_);
   transfer(image, state_->texts);
   state_->whole.load(store, image);
   if (!image.is_good()) {

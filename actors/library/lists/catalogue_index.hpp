@@ -3,6 +3,7 @@
 #include "actors/library/catalogue/catalogue_machine.hpp"
 #include "actors/library/entries/work_budget.hpp"
 #include "actors/library/indexes/library_view.hpp"
+#include "actors/library/names/home_zone.hpp"
 #include "messages/base/result.hpp"
 #include "messages/home/home_messages.hpp"
 #include "messages/home/list_messages.hpp"
@@ -24,6 +25,7 @@ class ScopeIndex;
 class CatalogueIndex {
  public:
   CatalogueIndex();
+  explicit CatalogueIndex(HomeZone zone);
   CatalogueIndex(CatalogueIndex&& other) noexcept;
   CatalogueIndex& operator=(CatalogueIndex&& other) noexcept;
   ~CatalogueIndex();
@@ -80,6 +82,7 @@ class CatalogueIndex {
   /// Null while the index of the scope is not complete.
   [[nodiscard]] ScopeIndex* index_of(const LibraryView& view, WorkBudget& budget) const;
 
+  HomeZone zone_;
   std::unique_ptr<State> state_;
 };
 

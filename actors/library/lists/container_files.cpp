@@ -35,8 +35,8 @@ const LibraryGroup* holder_for_members(const LibraryItems& items, const PendingR
 }  // namespace
 
 bool is_track_of(const LibraryItems& items, const LibraryGroup& holder, Slot track) {
-  const auto is_holder = [name = caseless(holder.title)](auto other) {
-    return caseless(other) == name;
+  const auto is_holder = [name = tag_key(holder.title)](auto other) {
+    return tag_key(other) == name;
   };
   const auto& store = items.store();
   if (holder.collection == Collection::genre) {

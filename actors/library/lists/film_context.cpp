@@ -37,7 +37,7 @@ void FilmDescriber::describe(Ref ref, Item& item) {
   const auto& store = items_.store();
   const auto role = item.details.film.role;
   if (ref.is_entry() && item.details.clock != ClockKind::unknown) {
-    items_.index().zones(store).describe(ref.slot(), item);
+    items_.index().zones(store).describe(store, ref.slot(), item);
   }
   if (ref.is_group() &&
       (item.collection == Collection::series || item.collection == Collection::season)) {
@@ -189,7 +189,9 @@ bool FilmDescriber::belongs_to(const ItemId& root, const ItemId& item) {
     return false;
   }
   const auto group = holder->slot();
-  const auto file = items_.index().cards().lead_of(slot);
+  const auto& cards = items_.index().cards();
+  // Another name of an episode may lie in a folder that was never shared.
+  const auto file = cards.hard_links().is_alias(slot) ? slot : cards.lead_of(slot);
   const auto shows = [&](Slot each) {
     return groups.group_of(file) == each || pictures_of(each).poster == item ||
            pictures_of(each).backdrop == item;

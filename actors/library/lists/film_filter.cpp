@@ -113,8 +113,8 @@ class Conditions {
     want_among(wanted.albums, [this](Ref ref) {
       return ref.is_entry() ? items_.index().album_of(ref.slot()) : ItemId{};
     });
-    want_among(caseless_names(wanted.age_ratings),
-               [this](Ref ref) { return caseless(credits_at(ref).age_rating); });
+    want_among(tag_keys(wanted.age_ratings),
+               [this](Ref ref) { return tag_key(credits_at(ref).age_rating); });
     want_genres(wanted.genres);
     want_genres(genre_ids_of(wanted.genre_names));
     want_people(wanted.people);
@@ -131,8 +131,8 @@ class Conditions {
       want_genres(genre_ids_of({filter.genre}));
     }
     if (!filter.collection.empty()) {
-      want_among(caseless_names({filter.collection}),
-                 [this](Ref ref) { return caseless(credits_at(ref).collection); });
+      want_among(tag_keys({filter.collection}),
+                 [this](Ref ref) { return tag_key(credits_at(ref).collection); });
     }
     if (filter.person != 0) {
       want_people({person_ids.with(filter.person)});
@@ -222,9 +222,9 @@ class Conditions {
 
   const FilmCredits& credits_at(Ref ref) { return film_credits_of(items_, ref, credits_); }
 
-  static std::set<std::string> caseless_names(const std::set<std::string>& names) {
+  static std::set<std::string> tag_keys(const std::set<std::string>& names) {
     std::set<std::string> found;
-    std::ranges::transform(names, std::inserter(found, found.end()), caseless);
+    std::ranges::transform(names, std::inserter(found, found.end()), tag_key);
     return found;
   }
 
@@ -246,7 +246,7 @@ class FacetTally {
     if (name.empty() || name.size() > limits::name_bytes_max) {
       return;
     }
-    auto& facet = facets_[caseless(name)];
+    auto& facet = facets_[tag_key(name)];
     // The spelling that sorts first is kept, so that the order of the calls does not matter.
     if (++facet.count == 1 || name < facet.name) {
       facet.name = name;

@@ -23,15 +23,29 @@ struct MarkHolder {
   std::uint64_t end_ms = std::numeric_limits<std::uint64_t>::max();
 };
 
-std::vector<MarkHolder> holders_of_film(const LibraryItems& items, Slot video) {
+std::vector<MarkHolder> holders_of_file(const LibraryItems& items, Slot file) {
   const auto& store = items.store();
+  const auto& cards = items.index().cards();
   std::vector<MarkHolder> holders;
-  for (const auto& version : items.index().cards().versions(video)) {
+  const auto add_names = [&](Slot best, MarkHolder holder) {
+    holders.push_back(holder);
+    for (const auto name : cards.hard_links().names_of(best)) {
+      if (name != best) {
+        holder.id = store.at(name).id;
+        holders.push_back(holder);
+      }
+    }
+  };
+  const auto best = cards.hard_links().best_name(file);
+  if (cards.versions(best).empty() && !cards.hard_links().names_of(best).empty()) {
+    add_names(best, {store.at(best).id});
+  }
+  for (const auto& version : cards.versions(best)) {
     std::uint64_t start_ms = 0;
     for (const auto part : joined_parts(items, version.front())) {
       const auto end_ms = start_ms + store.at(part).duration_ms;
-      holders.push_back(start_ms == 0 ? MarkHolder{store.at(part).id}
-                                      : MarkHolder{store.at(part).id, start_ms, end_ms});
+      add_names(part, start_ms == 0 ? MarkHolder{store.at(part).id}
+                                    : MarkHolder{store.at(part).id, start_ms, end_ms});
       start_ms = end_ms;
     }
   }
@@ -61,7 +75,7 @@ std::vector<MarkHolder> holders_of_group(const LibraryItems& items, Slot group) 
 std::vector<MarkHolder> holders_with(const LibraryItems& items, Ref ref) {
   std::vector<MarkHolder> holders;
   if (ref.is_entry()) {
-    holders = holders_of_film(items, ref.slot());
+    holders = holders_of_file(items, ref.slot());
   } else if (ref.is_group()) {
     holders = holders_of_group(items, ref.slot());
   }
@@ -157,7 +171,7 @@ Slot group_formerly(const LibraryItems& items, const ItemId& id) {
     return std::pair(store.at(slot).added_at_ms, store.at(slot).id);
   });
   const auto season = items.groups().group_of(cards.lead_of(episode));
-  return season == no_slot || store.at(episode).lists->film->facts.keys.former_season == id
+  return season == no_slot || cards.is_former_season(episode, id)
              ? season
              : series_holding(items.groups(), season);
 }
@@ -167,7 +181,7 @@ Slot book_of(const LibraryItems& items, const ItemId& item) {
   const auto file = store.find(item);
   const bool is_part = file != no_slot && store.at(file).is_audiobook &&
                        (store.at(file).album != TextId::empty || store.at(file).track != 0);
-  return is_part ? items.groups().group_of(file) : no_slot;
+  return is_part ? items.groups().group_of(items.index().cards().lead_of(file)) : no_slot;
 }
 
 std::optional<PersonalMarks> shared_marks(const LibraryItems& items, Ref ref) {

@@ -1,6 +1,7 @@
 #pragma once
-// A user's marks (favourite, rating, plays, position) are shared by the files of a film, and by the
-// current and former ids of a series or season. They are stored by id, and merged when read.
+// A user's marks (favourite, rating, plays, position) are shared by the files of a film, by the
+// names of a file, and by the current and former ids of a series or season. They are stored by id,
+// and merged when read.
 
 #include "actors/library/lists/library_items.hpp"
 #include "messages/home/personal_events.hpp"

@@ -281,7 +281,7 @@ std::optional<Heir> heir_with_chapter(const StoredEntry& book, const StoredEntry
     const bool is_last = at + 1 == chapters.size();
     const auto start_ms = chapters[at].start_ms;
     const auto end_ms = is_last ? book.duration_ms : chapters[at + 1].start_ms;
-    const bool has_title = caseless(chapters[at].title) == caseless(former.title());
+    const bool has_title = tag_key(chapters[at].title) == tag_key(former.title());
     if ((has_title || (!heir && at + 1 == former.track)) &&
         is_like_book_length(end_ms - std::min(start_ms, end_ms), former.duration_ms)) {
       heir = Heir{book.id, static_cast<std::int64_t>(start_ms), {}, !is_last, true};

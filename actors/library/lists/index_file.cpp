@@ -41,8 +41,8 @@ Result<void> IndexFile::recover(const storage::LogReader& disk, CatalogueLog& lo
     static_cast<void>(port_.write());
   }
   saved_ = {};
-  index = {};
   catalogue = CatalogueMachine(catalogue.media_folders());
+  index.restore(catalogue);
   if (auto recovered = log.recover(disk, catalogue); !recovered) {
     port_ = {};
     return recovered;

@@ -17,6 +17,8 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <tuple>
+#include <utility>
 #include <vector>
 
 namespace hearth::home {
@@ -96,7 +98,11 @@ Item ItemDescriber::describe(Ref ref) {
   } else {
     describe_list(ref, item);
   }
+  const std::pair stated(item.taken_at_s, item.details.utc_offset_min);
   films_.describe(ref, item);
+  if (with_paths_) {  // An import knows a photo by the time that its file states.
+    std::tie(item.taken_at_s, item.details.utc_offset_min) = stated;
+  }
   if (item.kind == ItemKind::video) {
     const auto own =
         std::ranges::find(languages.chosen, series_or_card_of(item), &ChosenTracks::work);

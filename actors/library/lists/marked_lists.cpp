@@ -182,15 +182,13 @@ ListSource derived_source(const OpenList& basis, std::function<Refs(const Refs&)
 }
 
 void add_plays_of_tracks(const LibraryItems& items, Slot album, PersonalMarks& sum) {
-  const auto& all = items.view().personal().marks();
-  if (all.empty()) {
+  if (items.view().personal().marks().empty()) {
     return;
   }
   for (const auto track : items.groups().files(album)) {
-    if (const auto found = all.find(items.store().at(track).id);
-        found != all.end() && found->second.play_count != 0) {
-      sum.play_count += std::min(found->second.play_count, UINT32_MAX - sum.play_count);
-      sum.played_at_ms = std::max(sum.played_at_ms, found->second.played_at_ms);
+    if (const auto own = items.marks({Ref::Table::entries, track}); own.play_count != 0) {
+      sum.play_count += std::min(own.play_count, UINT32_MAX - sum.play_count);
+      sum.played_at_ms = std::max(sum.played_at_ms, own.played_at_ms);
     }
   }
   sum.played_at_ms = shown_play_time(items.view().personal(), sum.played_at_ms);

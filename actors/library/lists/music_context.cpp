@@ -24,7 +24,7 @@ constexpr int portrait_levels = 3;
 
 void MusicDescriber::describe_track(Slot track, bool as_tagged, Item& item) {
   const auto& store = items_.store();
-  track = first_cue_track(store, track);
+  track = items_.index().cards().hard_links().best_name(first_cue_track(store, track));
   const auto& entry = store.at(track);
   auto& context = item.context;
   context.album = items_.index().album_of(track);
@@ -176,9 +176,9 @@ void widen_album_ids(const LibraryItems& narrow, const LibraryItems& wide, Items
       item.context.album = wide.index().album_of(first_cue_track(wide.store(), ref->slot()));
     } else if (ref && item.collection == Collection::album) {
       const auto witness = narrow.groups().at(ref->slot()).witness;
-      const Ref album(Ref::Table::groups, wide.groups().group_of(witness));
-      if (wide.id(album) != item.id) {
-        item = ItemDescriber(wide).describe(album);
+      const auto album = wide.groups().group_of(wide.index().cards().lead_of(witness));
+      if (album != no_slot && wide.groups().at(album).id != item.id) {
+        item = ItemDescriber(wide).describe({Ref::Table::groups, album});
       }
     }
   }

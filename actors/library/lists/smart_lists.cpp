@@ -278,8 +278,7 @@ ScopeIndex& SmartLists::index_of(const LibraryScope& scope) {
   }
   auto found = std::ranges::find(guests_, scope, &ScopeIndex::scope);
   if (found == guests_.end()) {
-    found = guests_.emplace(guests_.end(), scope);
-    found->lists().smart = whole_.lists().smart;
+    found = guests_.emplace(guests_.end(), scope, whole_);
   }
   if (found != guests_.begin()) {
     guests_.splice(std::next(guests_.begin()), guests_, found);

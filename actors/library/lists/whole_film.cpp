@@ -239,7 +239,9 @@ Slot separate_next_part(const LibraryItems& items, Slot video) {
 void describe_whole_film(const LibraryItems& items, Slot video, Item& item) {
   const auto& cards = items.index().cards();
   if (item.kind != ItemKind::video) {
-    item.details.film.role = cards.hides(video) ? VideoRole::extra : item.details.film.role;
+    if (cards.hides(cards.lead_of(video))) {
+      item.details.film.role = VideoRole::extra;
+    }
     return;
   }
   make_whole(items, video, item);

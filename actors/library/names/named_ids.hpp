@@ -38,7 +38,7 @@ inline constexpr NamedId year_ids{{'y', 'e', 'a', 'r'}};
 }
 
 [[nodiscard]] inline ItemId film_genre_id(std::string_view name) {
-  return film_genre_ids.with(stable_hash(caseless(name)));
+  return film_genre_ids.with(stable_hash(tag_key(name)));
 }
 
 }  // namespace hearth::home

@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <array>
 #include <cstdint>
+#include <unicode/normalizer2.h>
 #include <unicode/uchar.h>
 #include <unicode/unistr.h>
 #include <unicode/unorm2.h>
@@ -115,6 +116,35 @@ std::size_t fold_first(std::string_view text, std::string& to) {
   return length;
 }
 
+/// The plain punctuation that `point` looks like, or else `point` itself.
+icu::UnicodeString plain_punctuation(UChar32 point) {
+  if (point == '`' || point == u'′' || point == u'‚' || point == u'‛' ||
+      ascii_spelling(point) == "'") {
+    return {u'\''};
+  }
+  if ((point >= u'“' && point <= u'‟') || point == u'″') {
+    return {u'"'};
+  }
+  if (point == u'〜' || point == u'～') {  // Unicode counts the first as a dash.
+    return {u'~'};
+  }
+  if (u_hasBinaryProperty(point, UCHAR_DASH) != 0) {
+    return {u'-'};
+  }
+  auto status = U_ZERO_ERROR;
+  icu::UnicodeString plain;  // Such as "..." for "…", and "!" for its full-width form.
+  if (u_ispunct(point) == 0 ||
+      icu::Normalizer2::getNFKCInstance(status)->getDecomposition(point, plain) == 0) {
+    plain.setTo(point);
+  }
+  return plain;
+}
+
+bool has_only_plain_bytes(std::string_view text) {
+  return std::ranges::all_of(
+      text, [](char c) { return static_cast<std::uint8_t>(c) < 0x80 && c != '`'; });
+}
+
 }  // namespace
 
 std::string fold_letters(std::string_view text) {
@@ -159,6 +189,24 @@ std::string caseless(std::string_view text) {
   const bool is_plain = is_printable_ascii(text) && !text.starts_with(' ') &&
                         !text.ends_with(' ') && text.find("  ") == std::string_view::npos;
   return is_plain ? ascii_lower(text) : name_key(text);
+}
+
+std::string tag_key(std::string_view text) {
+  auto key = caseless(text);
+  if (has_only_plain_bytes(key) || !is_utf8(key)) {
+    return key;
+  }
+  const auto wide = icu::UnicodeString::fromUTF8(key);
+  icu::UnicodeString plain;
+  for (std::int32_t at = 0; at < wide.length(); at = wide.moveIndex32(at, 1)) {
+    plain += plain_punctuation(wide.char32At(at));
+  }
+  key.clear();
+  return plain.toUTF8String(key);
+}
+
+bool has_lookalike_punctuation(std::string_view text) {
+  return !has_only_plain_bytes(text) && tag_key(text) != caseless(text);
 }
 
 std::string_view name_stem(std::string_view name) {

@@ -16,6 +16,11 @@ namespace hearth::home {
 
 /// Folds case and spacing as `name_key` does, but faster for ASCII. Accents and punctuation stay.
 [[nodiscard]] std::string caseless(std::string_view text);
+/// As `caseless`, but punctuation that looks alike is alike too, such as ’ and ' or the dashes. It
+/// is for tags and titles, and never for the names of persons, accounts, playlists or paths.
+[[nodiscard]] std::string tag_key(std::string_view text);
+/// Whether `tag_key` and `caseless` differ for `text`.
+[[nodiscard]] bool has_lookalike_punctuation(std::string_view text);
 
 [[nodiscard]] std::string_view name_stem(std::string_view name);
 /// The directory and the last component of a path. The directory of a bare name is empty.

@@ -70,6 +70,19 @@ SmartTotals marked_totals(const PersonalData& personal, const ItemId& id) {
   return {marks, stamp == nullptr ? 0 : stamp->at_ms};
 }
 
+/// Includes the marks that the song got under another of its names.
+SmartTotals marked_song(const IndexedView& items, Slot song) {
+  const auto& personal = items.view().personal();
+  auto totals = marked_totals(personal, items.store().at(song).id);
+  for (const auto name : items.index().cards().hard_links().names_of(song)) {
+    const auto other = marked_totals(personal, items.store().at(name).id);
+    merge_marks(totals.marks, other.marks,
+                std::max(totals.marks.play_count, other.marks.play_count));
+    totals.rated_at_ms = std::max(totals.rated_at_ms, other.rated_at_ms);
+  }
+  return totals;
+}
+
 void add_file_to(SmartTotals& totals, const StoredEntry& song) {
   totals.added_at_ms =
       totals.songs++ == 0 ? song.added_at_ms : std::min(totals.added_at_ms, song.added_at_ms);
@@ -81,7 +94,7 @@ void add_file_to(SmartTotals& totals, const StoredEntry& song) {
 void add_song_to(SmartTotals& totals, const IndexedView& items, Slot slot) {
   const auto& song = items.store().at(slot);
   add_file_to(totals, song);
-  if (const auto own = marked_totals(items.view().personal(), song.id).marks; own.play_count != 0) {
+  if (const auto own = marked_song(items, slot).marks; own.play_count != 0) {
     totals.marks.play_count += std::min(own.play_count, UINT32_MAX - totals.marks.play_count);
     totals.marks.played_at_ms = std::max(totals.marks.played_at_ms, own.played_at_ms);
   }
@@ -121,10 +134,10 @@ SmartTotals artist_totals(const SmartSong& song) {
     return known->second;
   }
   known->second = marked_totals(items.view().personal(), id);
-  const auto name = caseless(names.front());
+  const auto name = tag_key(names.front());
   for (const auto& [album, link] : groups.at(artist).albums) {
     for (const auto file : groups.files(album)) {
-      if (std::ranges::count(performers_of(items.store(), file), name, caseless) != 0) {
+      if (std::ranges::count(performers_of(items.store(), file), name, tag_key) != 0) {
         add_song_to(known->second, items, file);
       }
     }
@@ -137,9 +150,8 @@ SmartTotals totals_of(const SmartSong& song, const SmartField& field) {
     return field.subject == SmartSubject::album ? album_totals(song) : artist_totals(song);
   }
   const auto& entry = song.items.store().at(song.slot);
-  auto totals = field.basis == SmartBasis::marks
-                    ? marked_totals(song.items.view().personal(), entry.id)
-                    : SmartTotals{};
+  auto totals =
+      field.basis == SmartBasis::marks ? marked_song(song.items, song.slot) : SmartTotals{};
   totals.marks.rating = totals.marks.is_rated ? totals.marks.rating : entry.rating;
   add_file_to(totals, entry);
   return totals;

@@ -18,7 +18,7 @@ namespace {
 std::size_t cluster_hash(const CatalogueStore& store, const StoredEntry& track) {
   return std::hash<std::string>{}(album_folder(store, track)
                                       .append(1, '\0')
-                                      .append(caseless(album_title(store.text(track.album)))));
+                                      .append(tag_key(album_title(store.text(track.album)))));
 }
 
 struct ArtistShare {
@@ -49,7 +49,7 @@ std::string cluster_artist(const CatalogueStore& store, std::vector<Slot> tracks
     if (name.empty()) {
       continue;
     }
-    auto& share = shares[caseless(name)];
+    auto& share = shares[tag_key(name)];
     share = {std::max(share.name, name), share.tracks + 1};
     ++credited;
     const auto* holder =
@@ -100,14 +100,14 @@ std::string common_artist(const CatalogueStore& store, const std::vector<Slot>& 
   std::size_t tagged = 0;
   for (const auto slot : tracks) {
     if (const std::string_view tag = store.text(store.at(slot).album_artist); !tag.empty()) {
-      auto& share = shares[caseless(main_artist(tag))];
+      auto& share = shares[tag_key(main_artist(tag))];
       share = {share.tracks == 0 ? tag : std::min(share.name, tag), share.tracks + 1};
       ++tagged;
     }
   }
   const bool has_one = shares.size() == 1;
   if ((has_one && tagged == tracks.size()) ||
-      !are_one_album(store, tracks, has_one && shares.contains(caseless(various_artists)))) {
+      !are_one_album(store, tracks, has_one && shares.contains(tag_key(various_artists)))) {
     return {};
   }
   const auto leader = std::ranges::find_if(

@@ -5,6 +5,7 @@
 #include "actors/library/names/text_folding.hpp"
 #include "messages/base/text.hpp"
 
+#include <range/v3/view/concat.hpp>
 #include <range/v3/view/join.hpp>
 #include <range/v3/view/map.hpp>
 
@@ -114,10 +115,11 @@ std::vector<Slot> videos_of_sound(const CatalogueStore& store, const StoredEntry
 std::vector<Slot> FilmCards::update(const CatalogueStore& store, const LibraryScope& scope,
                                     std::vector<Slot>& present, std::vector<Slot>& absent) {
   Stale stale;
+  stale.files = hard_links_.update(store, present, absent);
   for (const auto slot : absent) {
     erase(slot, stale);
   }
-  for (const auto slot : present) {
+  for (const auto slot : ranges::views::concat(present, stale.files)) {
     erase(slot, stale);
     add(store, scope, slot, stale);
   }
@@ -161,6 +163,17 @@ void FilmCards::add(const CatalogueStore& store, const LibraryScope& scope, Slot
   if (!facts.keys.former_series.is_zero()) {
     video.former_ids = {facts.keys.former_series, facts.keys.former_season};
   }
+  if (facts.role == VideoRole::episode) {
+    const auto series = series_of(store, scope, entry);
+    if (hard_links_.is_alias(slot)) {
+      video.former_ids.insert(video.former_ids.end(),
+                              {series.id(), series.season_id(facts.season)});
+    }
+    if (has_lookalike_punctuation(series.title)) {
+      const auto exact = series.exact_ids(facts.season);
+      video.former_ids.insert(video.former_ids.end(), {exact.first, exact.second});
+    }
+  }
   for (const auto& id : video.former_ids) {
     former_ids_[id].insert(slot);
   }
@@ -176,7 +189,7 @@ void FilmCards::add(const CatalogueStore& store, const LibraryScope& scope, Slot
 }
 
 void FilmCards::erase(Slot slot, Stale& stale) {
-  if (hides(slot)) {
+  if (hidden_.get(slot) != 0) {
     hidden_[slot] = 0;
   }
   themes_.erase(slot);
@@ -248,10 +261,20 @@ std::optional<std::size_t> FilmCards::card_for(const Work& work,
 }
 
 void FilmCards::arrange(const CatalogueStore& store, const LibraryScope& scope, Stale& stale) {
-  const auto videos = take_lookalikes(stale.keys);
+  auto videos = take_lookalikes(stale.keys);
   if (videos.size() == 1 && !videos_.at(videos.front()).card) {
     return;
   }
+  // The other names get cards of their own, which no list shows, so that their parts still join.
+  auto aliases = videos;
+  std::erase_if(aliases, [this](Slot video) { return !hard_links_.is_alias(video); });
+  std::erase_if(videos, [this](Slot video) { return hard_links_.is_alias(video); });
+  deal_cards(store, scope, videos, stale);
+  deal_cards(store, scope, aliases, stale);
+}
+
+void FilmCards::deal_cards(const CatalogueStore& store, const LibraryScope& scope,
+                           const std::vector<Slot>& videos, Stale& stale) {
   auto versions = versions_among(store, videos);
   // Versions with ids and lengths go first, so that an ambiguous one is compared with every film.
   std::ranges::sort(versions, {}, [&](const FilmVersion& version) {
@@ -328,15 +351,21 @@ bool FilmCards::has_video(const CatalogueStore& store, const ItemId& folder, int
 }
 
 void FilmCards::set_hidden(Slot file, bool is_hidden, Stale& stale) {
-  if (hides(file) != is_hidden) {
+  if ((hidden_.get(file) != 0) != is_hidden) {
     hidden_[file] = is_hidden ? 1 : 0;
     stale.files.push_back(file);
   }
 }
 
 Slot FilmCards::lead_of(Slot file) const {
-  const auto& all = versions(file);
-  return all.empty() ? file : all.front().front();
+  const auto best = hard_links_.best_name(file);
+  const auto& all = versions(best);
+  return all.empty() ? best : all.front().front();
+}
+
+bool FilmCards::is_former_season(Slot episode, const ItemId& id) const {
+  const auto& ids = videos_.at(episode).former_ids;
+  return (std::ranges::find(ids, id) - ids.begin()) % 2 == 1;
 }
 
 const std::vector<FilmVersion>& FilmCards::versions(Slot file) const {
@@ -352,7 +381,8 @@ std::vector<FilmCard> FilmCards::cards_of(const Work& work) const {
     for (auto at = by_key_.lower_bound({{key, 0}, 0});
          at != by_key_.end() && at->first <= Key(key, work.last); ++at) {
       const auto& video = videos_.at(at->second);
-      if (video.work.last >= work.first && leads.insert(lead_of(at->second)).second) {
+      if (video.work.last >= work.first && !hard_links_.is_alias(at->second) &&
+          leads.insert(lead_of(at->second)).second) {
         by_episodes[{video.work.first, video.work.last}].push_back(
             video.card ? *video.card : FilmCard{FilmVersion{at->second}});
       }

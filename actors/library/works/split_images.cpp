@@ -20,10 +20,10 @@ bool is_cut_from_image(const CatalogueStore& store, Slot cue_track, const Stored
   const auto& track = store.at(cue_track);
   const auto [shorter, longer] = std::minmax(track.duration_ms, file.duration_ms);
   const auto album_of = [&store](const StoredEntry& entry) {
-    return caseless(album_title(store.text(entry.album)));
+    return tag_key(album_title(store.text(entry.album)));
   };
   return (file.bit_depth != 0 || store.at(image_of(store, cue_track)).bit_depth == 0) &&
-         (caseless(file.title()) == caseless(track.title()) ||
+         (tag_key(file.title()) == tag_key(track.title()) ||
           (longer - shorter <= split_slack_ms && disc_of(store, file) == disc_of(store, track))) &&
          (file.album == TextId::empty || album_of(file) == album_of(track));
 }

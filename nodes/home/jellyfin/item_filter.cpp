@@ -250,14 +250,14 @@ class FilterReader {
     std::set<std::string> wanted;
     for (const auto& parts : {in_.words(name), split_at_any(in_.text(name), "|")}) {
       for (const auto& part : parts) {
-        wanted.insert(home::caseless(part));
+        wanted.insert(home::tag_key(part));
       }
     }
     wanted.erase("");
     if (!wanted.empty()) {
       filter_.tests.emplace_back([wanted, names_of](const Item& item) {
         return std::ranges::any_of(names_of(item), [&wanted](const std::string& each) {
-          return wanted.contains(home::caseless(each));
+          return wanted.contains(home::tag_key(each));
         });
       });
     }

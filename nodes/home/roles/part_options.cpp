@@ -1,6 +1,7 @@
 #include "nodes/home/roles/part_options.hpp"
 
 #include "nodes/home/roles/home_folder.hpp"
+#include "nodes/home/roles/host_zone.hpp"
 #include "nodes/home/roles/index_port.hpp"
 #include "nodes/home/scan/folder_overlap.hpp"
 #include "nodes/home/setup/folder_picker.hpp"
@@ -19,6 +20,11 @@ HomeSettings settings_of(const HomeOptions& options, home::RevocationPort revoca
   settings.offline_grace = options.offline_grace;
   settings.library.index = index_port(options.node.data / "cache");
   settings.library.covered = std::move(folders.covered);
+  auto zone = host_zone();
+  settings.library.zone = std::move(zone.offset);
+  if (auto& program = settings.library.index.program; !program.empty()) {
+    program += zone.name;  // The saved index has the months and the order of one zone.
+  }
   return settings;
 }
 
