@@ -212,8 +212,10 @@ class Service:
             context = ssl.create_default_context(cafile=live / "fullchain.pem")
             for address in HOSTS.values():
                 try:
-                    with on_host("guest"), socket.create_connection((address, 443), PATIENCE) as tcp:
-                        context.wrap_socket(tcp, server_hostname=DOMAIN).close()
+                    with on_host("guest"):
+                        plain = socket.create_connection((address, 443), PATIENCE)
+                    with plain:
+                        context.wrap_socket(plain, server_hostname=DOMAIN).close()
                 except OSError as error:
                     raise AssertionError(f"{address}: {error}") from error
 

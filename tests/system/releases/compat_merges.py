@@ -69,8 +69,8 @@ class MergedByUpgradeTest(MergeSite):
             self.assertGreater(libc.inotify_add_watch(watch, bytes(self.music / path), IN_OPEN), 0)
         self.upgrade()
         self.assertEqual(select.select([watch], [], [], 0)[0], [])
-        self.assertEqual([(x["id"], x["positionMs"], x["rating"]) for x in self.pc.view("episodes")],
-                         [(filed["id"], 1500, 4)])
+        listed = [(x["id"], x["positionMs"], x["rating"]) for x in self.pc.view("episodes")]
+        self.assertEqual(listed, [(filed["id"], 1500, 4)])
         self.assertEqual([x["title"] for x in self.pc.view("playlists")], ["Damaged", "Whole"])
         book = self.pc.call("GET", f"items/{self.item('Book/1.mp3')['id']}")
         self.assertEqual(len(book["chapters"]), 2)

@@ -19,8 +19,8 @@ from library.films.evening_library import QUICK, Photos, put
 from servers.serve_test import USAGE
 from suite import PATIENCE, POLL_S, sweep
 
-LOOKALIKES = ["-\u2010\u2011\u2013\u2014\u2212", "'\u2019\u2018\u02bc\u00b4`", '"\u201c\u201d\u201e',
-              ["...", "\u2026"], "!\uff01", "?\uff1f"]
+LOOKALIKES = ["-\u2010\u2011\u2013\u2014\u2212", "'\u2019\u2018\u02bc\u00b4`",
+              '"\u201c\u201d\u201e', ["...", "\u2026"], "!\uff01", "?\uff1f"]
 CURLY = "Ann\u2019s Tide"
 
 

@@ -187,8 +187,8 @@ class OtherFilesTest(MergeSite):
             if chance.random() < 0.15:
                 self.pc.up().scanned()
             self.pc.rescan()
-            self.assertCountEqual([(x["episode"], x.get("rating")) for x in self.pc.view("episodes")],
-                                  [(each, ratings.get(each)) for each in names], steps)
+            listed = [(each["episode"], each.get("rating")) for each in self.pc.view("episodes")]
+            self.assertCountEqual(listed, [(each, ratings.get(each)) for each in names], steps)
 
 
 if __name__ == "__main__":

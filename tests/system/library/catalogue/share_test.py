@@ -39,7 +39,8 @@ class ShareSite(WorksSite):
         self.mount()
 
     def mount(self):
-        self.daemon = subprocess.Popen(["bindfs", "-f", "--no-allow-other", self.server, self.point])
+        self.daemon = subprocess.Popen(
+            ["bindfs", "-f", "--no-allow-other", self.server, self.point])
         self.addCleanup(self.daemon.wait)
         self.addCleanup(self.daemon.terminate)
         self.addCleanup(self.daemon.send_signal, signal.SIGCONT)
@@ -253,7 +254,8 @@ class LocalDiskTest(WorksSite):
         ask("POST", f"/api/v1/{self.pc.base}/rescan")
         wait_for("the scan's try", lambda: get("scan")["state"] == "idle" or
                  re.search("scan.no_descriptors", self.pc.log()))
-        self.assertEqual((get("views/tracks")["items"], get("scan").get("missing", [])), (before, []))
+        self.assertEqual(get("views/tracks")["items"], before)
+        self.assertEqual(get("scan").get("missing", []), [])
         resource.prlimit(self.pc.process.pid, resource.RLIMIT_NOFILE, limits)
         self.pc.scanned()
         self.assertEqual((self.pc.view("tracks"), self.pc.call("GET", "scan")["problems"]),
