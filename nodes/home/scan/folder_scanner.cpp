@@ -306,7 +306,10 @@ class FolderScanner {
     }
     until = std::min({until, drive_check_at_, watcher_.settles_at().value_or(until)});
     const auto left = std::max(Millis{0}, std::chrono::ceil<Millis>(until - ScanClock::now()));
+    mailbox_.is_resting = true;
     static_cast<void>(::poll(ready.data(), ready.size(), static_cast<int>(left.count())));
+    mailbox_.is_alive = true;
+    mailbox_.is_resting = false;
     if (eventfd_t count = 0; ready[0].revents != 0) {
       static_cast<void>(::eventfd_read(mailbox_.wake.get(), &count));
     }

@@ -25,7 +25,8 @@ struct FolderMailbox {
   PathSet hung;   ///< The drives that the thread must not touch. It never changes.
   std::atomic<bool> is_stopped = false;
   std::atomic<bool> has_order = false;
-  std::atomic<bool> is_alive = true;  ///< Set by the thread as it works, cleared by the monitor.
+  std::atomic<bool> is_alive = true;     ///< Set by the thread as it works, cleared by the monitor.
+  std::atomic<bool> is_resting = false;  ///< The thread waits for events, and not for a disk.
   std::atomic<std::uint64_t> resumed_run = 0;
   std::uint64_t run = 0;  ///< Of the latest order.
   std::optional<StartScan> order;

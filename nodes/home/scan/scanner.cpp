@@ -16,7 +16,7 @@ namespace {
 constexpr Millis thread_end_patience{200};
 constexpr Millis bar_period{100};
 constexpr Millis monitor_period{1000};
-/// A thread that is not blocked shows a sign of life every second.
+/// A thread that works and is silent for so long probably waits for a disk.
 constexpr Millis blocked_after{2000};
 /// A thread that is silent for so long, although no drive hangs as a whole, is no longer awaited.
 constexpr Millis stalled_after{30'000};
@@ -124,7 +124,8 @@ class Scanner::Threads final {
 
   void check_folder(const std::string& folder, std::shared_ptr<FolderMailbox>& mailbox,
                     Millis elapsed) {
-    mailbox->silence = mailbox->is_alive.exchange(false) ? Millis{0} : mailbox->silence + elapsed;
+    const bool is_alive = mailbox->is_alive.exchange(false) || mailbox->is_resting;
+    mailbox->silence = is_alive ? Millis{0} : mailbox->silence + elapsed;
     const auto hung =
         hub_->options.drives.check(folder, elapsed, mailbox->silence >= blocked_after);
     const bool is_stalled = mailbox->silence >= stalled_after;
