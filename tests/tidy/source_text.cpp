@@ -41,8 +41,9 @@ std::size_t literal_end(const std::string& text, std::size_t at) {
     return close == std::string::npos ? text.size() : close + delimiter.size();
   }
   const char quote = text[at];
-  // 1'000: a separator of digits, not a character.
-  const bool separator = quote == '\'' && at > 0 && std::isalnum(text[at - 1]) != 0;
+  // 1'000: a separator of digits, not a character. A u before it is a character's prefix.
+  const bool separator =
+      quote == '\'' && at > 0 && std::isalnum(text[at - 1]) != 0 && text[at - 1] != 'u';
   if ((quote != '"' && quote != '\'') || separator) {
     return at;
   }
