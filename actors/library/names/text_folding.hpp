@@ -16,7 +16,7 @@ namespace hearth::home {
 
 /// Folds case and spacing as `name_key` does, but faster for ASCII. Accents and punctuation stay.
 [[nodiscard]] std::string caseless(std::string_view text);
-/// As `caseless`, but punctuation that looks alike is alike too, such as ’ and ' or the dashes. It
+/// As `caseless`, but punctuation that looks alike is alike too, such as all dashes. It
 /// is for tags and titles, and never for the names of persons, accounts, playlists or paths.
 [[nodiscard]] std::string tag_key(std::string_view text);
 /// Whether `tag_key` and `caseless` differ for `text`.
