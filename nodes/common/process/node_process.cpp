@@ -97,7 +97,6 @@ struct NodeProcess::State {
   Result<void> load();
   Result<void> bind(const std::vector<seal::Endpoint>& listen);
   Result<void> open_log();
-  Result<void> check_folder() const { return anchor ? anchor->check() : Result<void>(); }
   void purge_log(std::atomic<bool>& cancelled);
   [[nodiscard]] LinkMaker link_maker();
   void take_nodes();
@@ -151,7 +150,8 @@ Result<void> NodeProcess::State::bind(const std::vector<seal::Endpoint>& listen)
 }
 
 Result<void> NodeProcess::State::open_log() {
-  commits.emplace(CommitThread::usual_mark_delay, [this] { return check_folder(); });
+  commits.emplace(CommitThread::usual_mark_delay,
+                  [this] { return anchor ? anchor->check() : Result<void>(); });
   auto how = log_options(options.data, role_name);
   how.access = options.is_log_read_only ? storage::LogAccess::read : storage::LogAccess::write;
   // On an almost full disk, the first log of a server would take the room that the others need.
@@ -449,7 +449,8 @@ Result<void> NodeProcess::serve(const std::vector<seal::Endpoint>& more, const S
   announce_ready(state.options.ready_fd, ready);
   auto ended = state.stop.wait(list_period);
   for (; !ended; ended = state.stop.wait(list_period)) {
-    if (const auto in_place = state.check_folder(); !in_place) {
+    if (const auto in_place = state.anchor ? state.anchor->check_if_touched() : Result<void>();
+        !in_place) {
       state.stop.fail(in_place.error());
     } else if (state.lists) {
       state.take_nodes();

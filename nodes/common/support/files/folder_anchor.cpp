@@ -1,8 +1,11 @@
 #include "nodes/common/support/files/folder_anchor.hpp"
 
+#include <array>
 #include <cerrno>
 #include <fcntl.h>
 #include <mutex>
+#include <sys/inotify.h>
+#include <unistd.h>
 #include <vector>
 
 namespace hearth {
@@ -27,6 +30,12 @@ std::shared_ptr<const FolderAnchor> FolderAnchor::drop(const std::filesystem::pa
   anchor->file_ = file;
   anchor->held_ = UniqueFd(::open(file.c_str(), O_RDONLY | O_CLOEXEC));
   ::stat(file.c_str(), &anchor->status_);
+  // Without a watch, the loss is noticed at the next write. An unlink changes a file's attributes.
+  anchor->events_ = UniqueFd(::inotify_init1(IN_NONBLOCK | IN_CLOEXEC));
+  ::inotify_add_watch(anchor->events_.get(), file.c_str(), IN_ATTRIB | IN_MOVE_SELF);
+  for (auto at = file.parent_path(); at.has_relative_path(); at = at.parent_path()) {
+    ::inotify_add_watch(anchor->events_.get(), at.c_str(), IN_MOVE_SELF);
+  }
   auto& anchors = dropped_anchors();
   const std::lock_guard lock(anchors.mutex);
   std::erase_if(anchors.all, [](const auto& each) { return each.expired(); });
@@ -54,6 +63,11 @@ Result<void> FolderAnchor::check() const {
           ? errno == ENOENT || errno == ENOTDIR
           : status_.st_ino != 0 && (now.st_dev != status_.st_dev || now.st_ino != status_.st_ino);
   return is_gone ? folder_is_gone(folder_) : Result<void>();
+}
+
+Result<void> FolderAnchor::check_if_touched() const {
+  std::array<char, 4096> events{};
+  return ::read(events_.get(), events.data(), events.size()) > 0 ? check() : Result<void>();
 }
 
 Error folder_is_gone(const std::filesystem::path& folder) {

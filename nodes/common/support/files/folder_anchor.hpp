@@ -23,11 +23,14 @@ class FolderAnchor final {
   /// Error: `folder_is_gone`. A disk that is slow only delays the answer, and one that fails in
   /// another way passes.
   [[nodiscard]] Result<void> check() const;
+  /// `check`, but only if inotify has reported something, so that an idle disk is left alone.
+  [[nodiscard]] Result<void> check_if_touched() const;
 
  private:
   std::filesystem::path folder_;
   std::filesystem::path file_;
   UniqueFd held_;  ///< Keeps another file from getting its inode number.
+  UniqueFd events_;
   struct stat status_ {};
 };
 
