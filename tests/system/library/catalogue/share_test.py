@@ -2,6 +2,7 @@
 and its daemon is stopped. `HEARTH_SEED` and `HEARTH_ROUNDS` choose the runs of the seeded test."""
 
 import contextlib
+import functools
 import http.client
 import json
 import os
@@ -171,8 +172,8 @@ class SeededShareTest(ShareSite):
             chance, is_over = random.Random(seed), threading.Event()
             steps = chance.sample([self.spin_up, self.fill_slowly, self.hang], 3)
             print(f"seed {seed}: {[each.__name__ for each in steps]}", flush=True)
-            people = [in_background(lambda own=random.Random(chance.random()), end=is_over:
-                                    self.visit(own, end)) for _ in range(2)]
+            people = [in_background(functools.partial(self.visit, random.Random(chance.random()),
+                                                      is_over)) for _ in range(2)]
             try:
                 for step in steps:
                     step(chance)
