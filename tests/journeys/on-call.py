@@ -19,7 +19,7 @@ from household import DATA, MEDIA, TRACK
 from machine import eventually, step
 from years_servers import HOSTS, Servers
 
-USAGE, CONFLICT, AUTH, LATER = 2, 4, 5, 75
+USAGE, NOT_FOUND, CONFLICT, AUTH, LATER = 2, 3, 4, 5, 75
 NAMES = ("annika", "borislav")
 
 
@@ -138,6 +138,8 @@ class Week:
         eventually(counted)
         self.olga.hearth("cluster", "quota", "annika", "1kB")
         assert len(self.olga.hearth("cluster", "accounts").splitlines()) == 1 + len(NAMES)
+        assert_refused(self.olga, "cluster", "accounts", "--region", "nowhere", code=NOT_FOUND,
+                       saying="no server is in that region")
         self.assert_cause("annika", "quota")
         self.assert_household_hears("quota")
         self.olga.hearth("cluster", "quota", "annika", "default")
@@ -182,6 +184,9 @@ class Week:
             own = json.loads(home.hearth("account", "export"))
             copy = json.loads(self.olga.hearth("cluster", "export-account", name))
             assert copy["events"] == own["events"] and copy.keys() <= own.keys(), (copy, own)
+            assert attempt(self.olga, "cluster", "export-account", name, "--out", "no/copy")[0]
+            exports = self.olga.json("cluster", "history", name)["changes"]
+            assert [each["action"] for each in exports].count("export") == 1, exports
             erasure = ("cluster", "erase-account", name, *self.root, "--yes")
             assert_refused(self.olga, *erasure, code=AUTH, saying="is not suspended")
             self.olga.hearth("account", "suspend", name, "--reason", f"{name} asks for erasure")

@@ -60,7 +60,7 @@ class AccountPrinter {
     if (flags_.json) {
       fmt::print(R"({{"month":"{}","accounts":[)", month_text(month_));
     } else if (flags_.csv) {
-      fmt::print("name,id,state,quota,month,region,to_players,to_homes\n");
+      fmt::print("name,id,state,quota,used_up,month,region,to_players,to_homes\n");
     } else {
       print_row("NAME", "STATE", month_text(month_), "QUOTA", "REGIONS");
     }
@@ -73,11 +73,12 @@ class AccountPrinter {
                  subscriber_json(subscriber, usage));
     } else if (flags_.csv) {
       for (const auto& each : usage.empty() ? Usage(1) : usage) {
-        fmt::print("{},{},{},{},{},{},{},{}\n", csv_name_cell(mask_controls(subscriber.name)),
+        fmt::print("{},{},{},{},{},{},{},{},{}\n", csv_name_cell(mask_controls(subscriber.name)),
                    to_text(subscriber.account), state,
                    subscriber.quota == 0 ? "" : std::to_string(subscriber.quota),
-                   month_text(month_), usage.empty() ? "" : csv_cell(each.region, false),
-                   each.bytes.to_clients, each.bytes.to_homes);
+                   subscriber.is_used_up, month_text(month_),
+                   usage.empty() ? "" : csv_cell(each.region, false), each.bytes.to_clients,
+                   each.bytes.to_homes);
       }
     } else {
       const bool is_active = subscriber.state == directory::SubscriberState::active;
@@ -110,6 +111,10 @@ Result<void> list_accounts(const AccountsFlags& flags) {
   HEARTH_TRY_VALUE(session, SupportSession::open(flags.data));
   const auto& list = session.nodes.list;
   const auto region = region_shown(flags.region, list);
+  // A region that has left the list is known only from its traffic.
+  bool is_region_known = region.empty() || std::ranges::any_of(list.nodes, [&](const auto& node) {
+                           return region_shown(node.region, list) == region;
+                         });
   AccountPrinter printer(flags, month);
   std::multimap<std::uint64_t, std::pair<Subscriber, Usage>, std::greater<>> heaviest;
   for (auto next = std::optional(directory::ListSubscribers{}); next;) {
@@ -122,6 +127,7 @@ Result<void> list_accounts(const AccountsFlags& flags) {
       auto usage = usage_in(each, month, list);
       std::erase_if(usage,
                     [&](const auto& part) { return !region.empty() && part.region != region; });
+      is_region_known = is_region_known || !usage.empty();
       const auto total = total_of(usage);
       if ((flags.suspended && each.state != directory::SubscriberState::suspended) ||
           (flags.used_up && !each.is_used_up) || (!region.empty() && usage.empty()) ||
@@ -142,6 +148,11 @@ Result<void> list_accounts(const AccountsFlags& flags) {
     printer.add(each.first, each.second);
   }
   printer.end();
+  if (!is_region_known) {
+    return Error{ErrorCode::not_found,
+                 "no server is in that region, and no traffic was: without --region, the list "
+                 "names the regions"};
+  }
   return {};
 }
 

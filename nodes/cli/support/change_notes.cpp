@@ -29,7 +29,7 @@ std::optional<std::filesystem::path> directory_near(const std::filesystem::path&
 }  // namespace
 
 void add_reason_option(CLI::App& command, std::string& reason) {
-  command.add_option("--reason", reason, "Why, for `hearth cluster history`")
+  command.add_option("--reason", reason, "Why, in up to 256 bytes, for `hearth cluster history`")
       ->check([](const std::string& text) {
         return text.size() <= directory::reason_bytes_max && is_utf8(text)
                    ? std::string()

@@ -64,14 +64,19 @@ Result<void> export_subscriber(const LeavingFlags& flags) {
   }
   const account::AccountExport all{client::devices_of(*known.chain()), known.events(), rest.homes,
                                    rest.page, usage.value()};
-  HEARTH_TRY(file_change(session.folder,
-                         {.action = "export", .account = id, .author = author_with(flags.reason)}));
   const auto text = account::to_json(all, {}, wall_now()) + "\n";
+  HEARTH_TRY(flags.out.empty() ? Result<void>() : write_file(flags.out, text, 0600));
+  if (auto filed = file_change(
+          session.folder, {.action = "export", .account = id, .author = author_with(flags.reason)});
+      !filed) {
+    std::error_code ignored;  // No copy may exist that is not on record.
+    std::filesystem::remove(flags.out, ignored);
+    return filed;
+  }
   if (flags.out.empty()) {
     fmt::print("{}", text);
     return {};
   }
-  HEARTH_TRY(write_file(flags.out, text, 0600));
   fmt::print("Wrote {}. Give it only to somebody who has proven that {} is theirs.\n", flags.out,
              printable(name));
   return {};

@@ -143,8 +143,8 @@ void print_line(std::string_view label, const std::string& text) {
 }
 
 void print_home(const Lookup& lookup, const SubscriberHome& home) {
-  print_line("home", fmt::format("{} ({:.8}) is {}", home.name, to_text(home.id),
-                                 home.super_peers.empty() ? "offline" : "online"));
+  print_line("home", home.name + (home.super_peers.empty() ? " is offline" : " is online"));
+  print_line("  id", to_text(home.id));
   if (!home.super_peers.empty()) {
     print_line("  super-peers", fmt::to_string(fmt::join(lookup.super_peers_of(home), ", ")));
     print_line("  release", home.release == 0 ? "not known" : release_text(home.release));
