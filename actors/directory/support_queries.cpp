@@ -102,7 +102,8 @@ Result<std::optional<Claim>> SupportQueries::claim_of(const FindSubscriber& want
       add(claim_on_device(*home));
     }
     const auto end = std::min(wanted.bucket + buckets_at_once, buckets);
-    for (auto bucket = wanted.bucket; bucket < end; ++bucket) {
+    for (std::size_t number = wanted.bucket; number < end; ++number) {
+      const auto bucket = static_cast<Bucket>(number);
       places.emplace_back(bucket, held_devices_prefix(bucket, wanted.label.view()));
     }
   }
@@ -185,8 +186,8 @@ Result<SubscribersListed> SupportQueries::on(const ListSubscribers& from) const 
     HEARTH_TRY_VALUE(rows, rows_of(at.bucket));
     HEARTH_TRY_VALUE(states, states_after(*rows, at, left));
     for (const auto& state : states) {
+      HEARTH_TRY_VALUE(each, subscriber(state));
       if (!state.is_closed()) {
-        HEARTH_TRY_VALUE(each, subscriber(state));
         bytes += each.name.size() + element_bytes * (1 + each.usage.size() / 2);
         page.subscribers.push_back(std::move(each));
       }

@@ -14,7 +14,7 @@ inline constexpr std::size_t action_bytes_max = 32;
 inline constexpr std::size_t subject_bytes_max = 1024;
 inline constexpr std::size_t server_bytes_max = 272;  ///< A host and a port.
 
-using ChangeId = FixedBytes<struct ChangeIdTag, 16>;
+using ChangeId = FixedBytes<struct OperatorChangeIdTag, 16>;
 
 /// OperatorChange is one entry of the history. It has an account's id and never its name, so the
 /// name leaves the history with the account.

@@ -10,11 +10,6 @@ add_custom_target(journeys_tests DEPENDS hearth hearth-drill hearth-home drawn-h
 add_library(embed_host OBJECT embed_host.c)
 target_link_libraries(embed_host PRIVATE hearth-home hearth_warnings)
 
-# embed_drawn_test.py runs it, also from the build with sanitizers.
-add_executable(drawn-host ../nodes/home/embed/drawn_host.cpp)
-target_link_libraries(drawn-host PRIVATE hearth-home hearth_warnings)
-set_target_properties(drawn-host PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}")
-
 foreach(test IN ITEMS household_test prefix_test standalone_test hosts/embed_test
     hosts/embed_drawn_test hosts/embed_watch_test paths_test)
   cmake_path(GET test FILENAME stem)

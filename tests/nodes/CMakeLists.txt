@@ -125,6 +125,11 @@ hearth_test(nodes_network IN nodes_cluster
     nodes/drills/network/ways_test.cpp
   LINKS hearth::node_network)
 
+# journeys/hosts/embed_drawn_test.py runs it, also from the build with sanitizers.
+add_executable(drawn-host home/embed/drawn_host.cpp)
+target_link_libraries(drawn-host PRIVATE hearth-home hearth_warnings)
+set_target_properties(drawn-host PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}")
+
 foreach(folder IN ITEMS
     common/store home/auth home/https home/reach home/setup home/subsonic cluster/events
     drills/stress)

@@ -102,7 +102,7 @@ void print_dns_records(const LocalDirectory& directory, const trust::Nodes& node
 }
 
 std::string subject_of(const trust::NamedChange& named) {
-  const auto leaving = named.leaving + (named.is_stolen ? ", which was stolen" : "");
+  auto leaving = named.leaving + (named.is_stolen ? ", which was stolen" : "");
   if (named.joining.empty()) {
     return leaving;
   }

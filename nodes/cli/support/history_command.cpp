@@ -98,6 +98,7 @@ Result<void> show_history(const HistoryFlags& flags) {
            (!account.is_zero() && change.account != account);
   });
   std::vector<std::string> lines;
+  lines.reserve(entries.size());
   for (const auto& entry : entries) {
     lines.push_back(flags.json ? change_json(entry.listed, entry.is_replicated) : line_of(entry));
   }

@@ -209,6 +209,7 @@ std::string lookup_json(const Lookup& lookup) {
                                  {"shortAddress", json_bool(home.takes_name)}}));
   }
   std::vector<std::string> changes;
+  changes.reserve(lookup.shown.changes.size());
   for (const auto& change : lookup.shown.changes) {
     changes.push_back(change_json({change, subscriber.name}, true));
   }

@@ -1,5 +1,6 @@
 #include "nodes/cluster/roles/history_sender.hpp"
 
+#include "messages/base/limits.hpp"
 #include "messages/seal/digest.hpp"
 #include "messages/seal/join_token.hpp"
 #include "messages/seal/root_changes.hpp"

@@ -96,11 +96,12 @@ Result<void> finish_rejoin(const fs::path& data) {
   std::vector<std::string> names{"log",  rejoin_folder,      revoked_file,
                                  "edge", "node_list_newest", "https/certificate.pem"};
   for (const auto& file : entries_of(data / rejoin_folder)) {
-    if (std::error_code ignored; fs::is_regular_file(file, ignored)) {
-      HEARTH_TRY_VALUE(bytes, read_file(file, home_file_bytes_max));
-      HEARTH_TRY(write_file(staged / file.filename(), bytes, 0600));
-      names.push_back(file.filename());
+    if (std::error_code ignored; !fs::is_regular_file(file, ignored)) {
+      continue;
     }
+    HEARTH_TRY_VALUE(bytes, read_file(file, home_file_bytes_max));
+    HEARTH_TRY(write_file(staged / file.filename(), bytes, 0600));
+    names.push_back(file.filename());
   }
   HEARTH_TRY_VALUE(aside, commit_replacement(data, names));
   for (const auto* copied : {"log", rejoin_folder}) {  // What is erased later must not stay there.

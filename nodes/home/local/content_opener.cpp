@@ -202,12 +202,12 @@ std::shared_ptr<const void> ContentOpener::open(ContentOrder order) {
       }
       if (content && plays) {
         use->played.add(content);
-        // A HEAD request opens a stream at its end.
-        if (const auto wanted = pending.lock();
-            wanted && !wanted->request.rendition.is_background &&
-            wanted->request.offset < opened.value().header.size) {
-          use->activity.note(wanted->source, content);
-        }
+      }
+      // A HEAD request opens a stream at its end.
+      if (const auto wanted = content && plays ? pending.lock() : nullptr;
+          wanted && !wanted->request.rendition.is_background &&
+          wanted->request.offset < opened.value().header.size) {
+        use->activity.note(wanted->source, content);
       }
       done(std::move(opened));
     };

@@ -33,13 +33,14 @@ void probe_drive(const std::string& path, const std::shared_ptr<std::atomic<bool
   try {
     std::thread([path, has_answered] {
       // A slow error is the timeout of a soft mount, and no sign of life.
-      for (struct statfs system{}; !*has_answered;) {
+      struct statfs system {};
+      for (bool is_over = *has_answered; !is_over;) {
         const auto begun = std::chrono::steady_clock::now();
-        if (::statfs(path.c_str(), &system) == 0 || has_answered.use_count() == 1 ||
-            std::chrono::steady_clock::now() - begun < drive_probe_period) {
-          *has_answered = true;
-        }
+        is_over = ::statfs(path.c_str(), &system) == 0 || *has_answered ||
+                  has_answered.use_count() == 1 ||
+                  std::chrono::steady_clock::now() - begun < drive_probe_period;
       }
+      *has_answered = true;
     }).detach();
   } catch (const std::system_error&) {
     *has_answered = true;  // The lack of threads says nothing about the drive.

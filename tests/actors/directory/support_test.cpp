@@ -26,7 +26,7 @@ class Support : public testing::DirectoryFixture {
  protected:
   void SetUp() override {
     bench->step(testing::leads);
-    ann = ask<EventAppended>(owner, testing::opening_by(owner, "Annika")).value().account;
+    ann_ = ask<EventAppended>(owner, testing::opening_by(owner, "Annika")).value().account;
     ASSERT_TRUE(
         append_next(owner, DeviceEnrolled{testing::device(home, DeviceKind::home, "attic")}));
   }
@@ -64,12 +64,12 @@ class Support : public testing::DirectoryFixture {
   /// Returns when the suspension began.
   std::int64_t suspend() {
     order(QuotaOrder::suspend);
-    return find({.account = ann}).value().subscriber.value().suspended_ms;
+    return find({.account = ann_}).value().subscriber.value().suspended_ms;
   }
 
   ErrorCode erase(std::int64_t suspended_ms, const seal::Identity& signer = root_keys) {
     const EraseAccount erasure{
-        ann, sign_erasure(ann, suspended_ms, signer.signing_seed), {"olga", "as ANNIKA asked"}};
+        ann_, sign_erasure(ann_, suspended_ms, signer.signing_seed), {"olga", "as ANNIKA asked"}};
     const auto code = outcome<Accepted>(directory_keys, erasure, Role::directory);
     bench->step(TimerFired{1});
     bench->step(TimerFired{1});
@@ -98,11 +98,11 @@ class Support : public testing::DirectoryFixture {
     return count;
   }
 
-  AccountId ann;
+  AccountId ann_;
 };
 
 TEST_F(Support, FindsAnAccountByNameIdOrLabelWhileItsHomeIsOff) {
-  for (const auto& wanted : {FindSubscriber{.name = " ANNIKA "}, FindSubscriber{.account = ann},
+  for (const auto& wanted : {FindSubscriber{.name = " ANNIKA "}, FindSubscriber{.account = ann_},
                              FindSubscriber{.label = edge::label_of(home.id)}}) {
     const auto shown = find(wanted).value();
     EXPECT_EQ(shown.subscriber.value().name, "Annika");
@@ -240,7 +240,7 @@ TEST_F(Support, NoDeviceOfAnErasedAccountHearsOfAClosing) {
   suspend_and_erase();
   restart();
   const auto page = ask<ChainPage>(home, FetchChain{known.length(), {}, {}}, Role::home).value();
-  EXPECT_EQ(page, (ChainPage{ann, known.length(), known.chain()->state().head, {}}))
+  EXPECT_EQ(page, (ChainPage{ann_, known.length(), known.chain()->state().head, {}}))
       << "so its offline grace never ends";
   EXPECT_EQ(outcome<ChainPage>(owner, FetchChain{}), ErrorCode::account_suspended);
   EXPECT_EQ(outcome<HomeRegistered>(home, RegisterHome{}, Role::home),

@@ -49,9 +49,10 @@ Result<void> FolderAnchor::check_around(const std::filesystem::path& path) {
   lock.unlock();
   for (const auto& each : all) {
     const auto anchor = each.lock();
-    if (anchor && (path / "").native().starts_with((anchor->folder_ / "").native())) {
-      HEARTH_TRY(anchor->check());
+    if (!anchor || !(path / "").native().starts_with((anchor->folder_ / "").native())) {
+      continue;
     }
+    HEARTH_TRY(anchor->check());
   }
   return {};
 }

@@ -26,13 +26,13 @@ class Drafts : public ::testing::Test {
  protected:
   void add(const std::string& role, const std::string& region, const std::string& host,
            int leads = 0) {
-    ++counts[role];
-    servers += std::string(servers.empty() ? "" : ",") + R"({"id":")" + std::to_string(++id_last) +
-               R"(","role":")" + role + R"(","region":")" + region + R"(","host":")" + host +
-               R"(","leads":)" + std::to_string(leads) + "}";
+    ++counts_[role];
+    servers_ += std::string(servers_.empty() ? "" : ",") + R"({"id":")" +
+                std::to_string(++id_last_) + R"(","role":")" + role + R"(","region":")" + region +
+                R"(","host":")" + host + R"(","leads":)" + std::to_string(leads) + "}";
   }
   [[nodiscard]] ClusterOutline outline(const std::string& more = R"("served":true)") const {
-    return outline_of(R"({"name":"a \"b\"","servers":[)" + servers + "]," + more + "}").value();
+    return outline_of(R"({"name":"a \"b\"","servers":[)" + servers_ + "]," + more + "}").value();
   }
   static Inventory inventory_of(const ClusterOutline& cluster) {
     const auto file = ::testing::TempDir() + "drafted-" + std::to_string(::getpid()) + ".toml";
@@ -43,9 +43,9 @@ class Drafts : public ::testing::Test {
     return read ? read.value() : Inventory{};
   }
 
-  std::string servers;
-  std::map<std::string, std::uint32_t> counts;
-  int id_last = 10'000'000;
+  std::string servers_;
+  std::map<std::string, std::uint32_t> counts_;
+  int id_last_ = 10'000'000;
 };
 
 TEST_F(Drafts, AreValidAndHaveEveryServerOfAnyCluster) {
@@ -61,16 +61,16 @@ TEST_F(Drafts, AreValidAndHaveEveryServerOfAnyCluster) {
   for (std::uint64_t seed = 1; seed <= 200; ++seed) {
     SCOPED_TRACE(seed);
     sim::Random random(seed);
-    servers.clear();
-    counts.clear();
+    servers_.clear();
+    counts_.clear();
     for (const auto* role : {"edge", "super-peer", "directory"}) {
       const auto most = seed % 10 == 0 ? 40U : 5U;
-      for (auto left = random.below(most) + (counts.empty() && seed % 2 == 0 ? 0 : 1); left > 0;
+      for (auto left = random.below(most) + (counts_.empty() && seed % 2 == 0 ? 0 : 1); left > 0;
            --left) {
         add(role, names.at(random.below(names.size())),
             "10.0.0." + std::to_string(random.below(4)));
       }
-      counts.try_emplace(role);
+      counts_.try_emplace(role);
     }
     const auto cluster = outline();
     auto inventory = inventory_of(cluster);
@@ -82,7 +82,7 @@ TEST_F(Drafts, AreValidAndHaveEveryServerOfAnyCluster) {
       EXPECT_THAT(warnings_of(drill), IsEmpty()) << text;
       EXPECT_TRUE(plan_deployed(drill, inventory, true));
       for (const auto role : {Role::directory, Role::super_peer, Role::edge}) {
-        EXPECT_EQ(drill.topology.servers(role), counts.at(std::string(name_of(role))));
+        EXPECT_EQ(drill.topology.servers(role), counts_.at(std::string(name_of(role))));
       }
     }
   }

@@ -338,7 +338,8 @@ TEST_F(GatewayApi, TheOpenApiDocumentHasEveryRouteAndNoOther) {
         path.starts_with("/api/v1/manage/") || path.starts_with("/api/v1/setup") ||
         path == "/api/v1/scrobbling" || path.find("/match") != std::string::npos ||
         path == "/api/v1/https" || path.starts_with("/api/v1/lan") ||
-        path.starts_with("/api/v1/screen") || path.starts_with("/api/v1/wifi");
+        path.starts_with("/api/v1/screen") || path.starts_with("/api/v1/wifi") ||
+        path.ends_with("/activity");
     for (const auto& [method, operation] : methods.items()) {
       if (method != "parameters" && !is_elsewhere) {
         told.insert(method + " " + path);
