@@ -4,7 +4,7 @@
 #include "actors/library/names/named_ids.hpp"
 #include "actors/library/names/text_folding.hpp"
 #include "messages/base/text.hpp"
-#include "messages/home/home_messages.hpp"
+#include "messages/home/list_messages.hpp"
 #include "nodes/home/jellyfin/item_query.hpp"
 #include "nodes/home/jellyfin/source_dto.hpp"
 
