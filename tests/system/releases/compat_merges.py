@@ -65,7 +65,7 @@ class MergedByUpgradeTest(MergeSite):
         self.pc.stop()
         libc = ctypes.CDLL(None)
         self.addCleanup(os.close, watch := libc.inotify_init())
-        for path in (SEEDED.format(1), "Book/2.mp3", "Book/Whole.m3u"):
+        for path in ("Book/2.mp3", "Book/Whole.m3u"):  # This release reads all videos again.
             self.assertGreater(libc.inotify_add_watch(watch, bytes(self.music / path), IN_OPEN), 0)
         self.upgrade()
         self.assertEqual(select.select([watch], [], [], 0)[0], [])
