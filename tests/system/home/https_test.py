@@ -309,7 +309,7 @@ class OwnersSetupTest(unittest.TestCase):
                 ("passphrase", *self.public, "--tls-certificate", certificate, "--tls-key", locked),
                 ("missing.pem", *self.public, "--tls-certificate", self.work / "missing.pem"),
                 ("range like", *self.public, "--trusted-proxy", "nginx"),
-                ("--public-listen", *self.public[:3], f"127.0.0.1:{self.home.port}")):
+                ("home.public_listen", *self.public[:3], f"127.0.0.1:{self.home.port}")):
             with self.subTest(remedy):
                 run = subprocess.run([*self.home.command, *flags], env=self.home.environment,
                                      capture_output=True, text=True, timeout=PATIENCE, check=False)
