@@ -83,6 +83,11 @@ Result<Library> look(const std::string& gateway, const std::string& token,
   return library;
 }
 
+Instant::duration time_to_play(std::uint64_t bytes, double bytes_per_s) {
+  return std::chrono::duration_cast<Instant::duration>(
+      std::chrono::duration<double>(static_cast<double>(bytes) / bytes_per_s));
+}
+
 }  // namespace
 
 Result<Library> find_library(const std::string& gateway, const std::string& token,
@@ -194,7 +199,6 @@ void Prober::play(std::size_t player, double bytes_per_s) {
     if (!play_on(player, library_.titles[next % library_.titles.size()], bytes_per_s)) {
       return;
     }
-    record_.stream_ended(player, steady_now());
   }
 }
 
@@ -223,8 +227,7 @@ bool Prober::play_on(std::size_t player, const Title& title, double bytes_per_s)
     };
     request.on_body = [&](BytesView bytes) {
       offset += bytes.size();
-      const auto lasts = std::chrono::duration_cast<Instant::duration>(
-          std::chrono::duration<double>(static_cast<double>(offset) / bytes_per_s));
+      const auto lasts = time_to_play(offset, bytes_per_s);
       if (!begin && lasts < ProbeMeter::start_buffer && offset < title.size) {
         return true;
       }
@@ -250,7 +253,9 @@ bool Prober::play_on(std::size_t player, const Title& title, double bytes_per_s)
       }
     }
   }
-  return true;
+  record_.stream_ended(player, steady_now());
+  // It plays what it has buffered, or else short titles would follow each other without a pause.
+  return !begin || wait_until(*begin + time_to_play(offset, bytes_per_s));
 }
 
 }  // namespace hearth::drill
