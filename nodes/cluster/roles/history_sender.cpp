@@ -70,6 +70,7 @@ HistorySender::HistorySender(const NodeProcess& process, const directory::Servic
       seen && seal::verify_node_list(seen.value(), process.roots(), WallTime{})) {
     list_seen_ = std::move(seen.value());
   }
+  notice_list();  // A root key may sign another before the first poll.
 }
 
 /// A file that cannot be written is tried again at the next poll.
