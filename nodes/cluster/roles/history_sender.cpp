@@ -80,8 +80,10 @@ void HistorySender::notice_list() {
     return;
   }
   const auto serial = seal::root_list_of(list).serial;
-  if (!list_seen_.empty() && seal::root_list_of(list_seen_).serial != serial &&
-      !file_change(process_.data(), {.id = change_id_of(fmt::format("node list {}", serial)),
+  const auto before = list_seen_.empty() ? serial : seal::root_list_of(list_seen_).serial;
+  // A directory that has skipped a list sees another difference, which must not be dropped.
+  if (before != serial &&
+      !file_change(process_.data(), {.id = change_id_of(fmt::format("list {} {}", before, serial)),
                                      .action = "sign",
                                      .subject = list_difference(list_seen_, list),
                                      .root = signer_of(list, process_.roots())})) {
