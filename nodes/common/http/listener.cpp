@@ -48,8 +48,7 @@ Result<void> Listener::listen(const std::string& host, std::uint16_t port) {
 ErrorCodeOf Listener::listen_at_all(const std::string& host) {
   ErrorCodeOf error;
   Tcp::resolver resolver{loop_.context()};
-  const auto found =
-      resolver.resolve(host, "0", Tcp::resolver::passive | Tcp::resolver::numeric_service, error);
+  const auto found = resolver.resolve(host, "0", Tcp::resolver::passive, error);
   if (error) {
     return error;
   }

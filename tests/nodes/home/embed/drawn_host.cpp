@@ -85,7 +85,8 @@ int connect_to(const std::string& url) {
   address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
   address.sin_port = htons(static_cast<std::uint16_t>(std::stoi(url.substr(url.rfind(':') + 1))));
   const int socket = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
-  if (::connect(socket, reinterpret_cast<sockaddr*>(&address), sizeof address) != 0) {
+  if (socket >= 0 &&
+      ::connect(socket, reinterpret_cast<sockaddr*>(&address), sizeof address) != 0) {
     ::close(socket);
     return -1;
   }
