@@ -141,11 +141,13 @@ bool SuperPeerChoice::expects_one(Instant now) const {
   });
 }
 
-/// Connected stand-ins stay for `calm`, because clients may be using them.
+/// Connected stand-ins stay for `calm`, because clients may be using them. So does one that was
+/// lost: a client's ticket may name no other, and without directories it gets no new one.
 void SuperPeerChoice::drop_unconnected(std::size_t enough, const Predicate& is_up) {
+  const auto stays = [&](const NodeId& id) { return is_up(id) || contains(used_, id); };
   const auto begin = candidates_.begin();
   const auto end = std::stable_partition(begin + static_cast<std::ptrdiff_t>(enough),
-                                         begin + static_cast<std::ptrdiff_t>(chosen_), is_up);
+                                         begin + static_cast<std::ptrdiff_t>(chosen_), stays);
   chosen_ = static_cast<std::size_t>(end - begin);
 }
 
@@ -235,6 +237,9 @@ void SuperPeerChoice::review_return(bool is_connected, Instant now) {
 
 void SuperPeerChoice::review(const Predicate& is_up, const Predicate& is_attached, Instant now) {
   reopen(now);
+  auto used = chosen();
+  std::erase_if(used, [&](const auto& id) { return !is_attached(id) && !contains(used_, id); });
+  used_ = std::move(used);
   std::erase_if(refusals_,
                 [now](const auto& each) { return now > each.second.answer_due + expected_for; });
   if (!returned_at_) {

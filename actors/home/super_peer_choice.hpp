@@ -21,7 +21,8 @@ namespace hearth::home {
 ///
 /// A home that has one super-peer waits for an overloaded candidate that has named a time, for at
 /// most `expected_for`. More candidates would all take it in the end, and use the handshakes that
-/// other homes need. Once two are connected, it stops dialling the stand-ins behind them.
+/// other homes need. Once two are connected, it stops dialling the stand-ins behind them, except
+/// those where it has been attached.
 ///
 /// One that drains or is full is closed: the next one takes its place at once, and it is left when
 /// the home is attached to others, after 2 s for its clients to move. It is not chosen again for
@@ -100,6 +101,7 @@ class SuperPeerChoice {
   std::map<NodeId, Instant> closed_since_;
   std::vector<NodeId> leaving_;     ///< Closed, and still to be connected.
   std::vector<NodeId> candidates_;  ///< Those that are not closed, the best first.
+  std::vector<NodeId> used_;        ///< The chosen ones where the home is or was attached.
   std::size_t chosen_ = 0;          ///< The first of the candidates.
   State state_ = State::enough;
   std::size_t enough_ = 0;  ///< That many of the best are.

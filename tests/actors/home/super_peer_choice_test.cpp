@@ -113,6 +113,16 @@ TEST_F(SuperPeerChoiceTest, StopsDiallingFurtherStandInsOnceTwoAreConnected) {
   EXPECT_EQ(choice.chosen(), (std::vector{node(1), node(2), node(3), node(5)}));
 }
 
+TEST_F(SuperPeerChoiceTest, KeepsDiallingALostStandInThatTicketsMayName) {
+  up = {node(3)};
+  pass(SuperPeerChoice::patience);
+  up = {node(1), node(2)};
+  pass(SuperPeerChoice::calm / 2);
+  EXPECT_EQ(choice.chosen(), (std::vector{node(1), node(2), node(3)}));
+  pass(SuperPeerChoice::calm);
+  EXPECT_EQ(choice.chosen(), (std::vector{node(1), node(2)}));
+}
+
 TEST_F(SuperPeerChoiceTest, AddsOneAfterTheOtherUntilTwoAreConnected) {
   up.clear();
   pass(2 * SuperPeerChoice::patience_alone + Millis(500));
