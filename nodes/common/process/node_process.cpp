@@ -86,7 +86,7 @@ struct NodeProcess::State {
   LogDoor door;
   SystemConfig config;
   std::optional<caf::actor_system> system;
-  Bytes first_list;       ///< The one that the link started with.
+  Bytes first_list;       ///< The one that the link starts with.
   std::mutex root_mutex;  ///< For changes of `root` and `link`, and for other threads.
   caf::actor root;
   caf::actor link;
@@ -124,6 +124,7 @@ Result<void> NodeProcess::State::load() {
   if (auto loaded = lists->load(); !loaded) {
     return loaded;
   }
+  first_list = lists->current().bytes;
   const auto& nodes = lists->current().list;
   region = link::is_listed(role) ? nodes.find(identity.id)->region
            : !options.region.empty()
@@ -196,7 +197,6 @@ LinkMaker NodeProcess::State::link_maker() {
   }
   if (lists) {
     tcp.link.nodes = lists->current().list;
-    first_list = lists->current().bytes;
     tcp.link.signed_list = first_list;
     tcp.link.roots = lists->cluster().roots;
   }

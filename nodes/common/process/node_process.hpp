@@ -58,8 +58,7 @@ class NodeProcess final {
   [[nodiscard]] const SigningKey& root_key() const;
   /// The keys that may sign its node list. Not if standalone.
   [[nodiscard]] const std::vector<SigningKey>& roots() const;
-  /// The link's node list, which may be newer than that of `membership`. Any thread, after `start`
-  /// has been called.
+  /// The link's node list, which may be newer than that of `membership`. Any thread.
   [[nodiscard]] Bytes signed_list() const;
   /// Hands the link a list, which it adopts and spreads if it is newer. Any thread.
   void offer_list(Bytes signed_list);
