@@ -76,7 +76,6 @@ nav:
       - docs/drills/live.md
       - docs/drills/deployed.md
       - docs/drills/report.md
-      - docs/drills/catalogue.md
       - docs/drills/format.md
   - Developers:
       - docs/dev/README.md

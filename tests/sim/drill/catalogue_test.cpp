@@ -9,7 +9,6 @@
 
 #include "checkout_paths.hpp"
 #include <algorithm>
-#include <fmt/format.h>
 #include <fstream>
 #include <iterator>
 #include <nlohmann/json.hpp>
@@ -89,15 +88,6 @@ TEST(DrillCatalogue, ListsAsJson) {
   EXPECT_EQ(first["tolerance"], "within");
   EXPECT_EQ(first["runnable"], true);
   EXPECT_TRUE(first["waitsFor"].is_null());
-}
-
-TEST(DrillCatalogue, HasItsTableInTheDocumentation) {
-  const auto page = text_of(fs::path(HEARTH_SOURCE_DIR) / "docs/drills/catalogue.md");
-  for (const auto& entry : catalogue()) {
-    EXPECT_THAT(page, testing::HasSubstr(fmt::format(
-                          "| {} | `{}` | {} | {} |", entry.number, entry.name,
-                          entry.tolerance == Tolerance::within ? "within" : "beyond", entry.says)));
-  }
 }
 
 }  // namespace
