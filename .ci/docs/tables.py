@@ -43,10 +43,9 @@ def formats() -> list[list[str]]:
 
 
 def tags() -> list[list[str]]:
-    rows = re.findall(r'{"(\w+)",\s+"(.+?)"([^}]*)}', array("actors", "text_tags.hpp", "text_tags"))
-    return [["tag", "its names in a file", "found by search"],
-            *([f"`{name}`", code_list(keys.split()), "no" if "false" in rest else "yes"]
-              for name, keys, rest in rows)]
+    rows = re.findall(r'{"(\w+)",\s+"(.+?)"', array("actors", "text_tags.hpp", "text_tags"))
+    return [["tag", "its names in a file"],
+            *([f"`{name}`", code_list(keys.split())] for name, keys in rows)]
 
 
 def smart_fields() -> list[list[str]]:
