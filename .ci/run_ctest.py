@@ -28,8 +28,8 @@ SLOWEST_COUNT = 20
 def googletest_skips(output: str) -> Iterator[Skip]:
     """With --gtest_brief no name is printed, so the source line stands in for it."""
     name = ""
-    for found in re.finditer(r"^\[ (RUN|DISABLED) +\] (\S+)|([^/\s]+:\d+): Skipped\n(?=(.*))",
-                             output, re.MULTILINE):
+    for found in re.finditer(r"^\[ (RUN|DISABLED) +\] (\S+)"
+                             r"|(?<![^/\s])([^/\s]+:\d+): Skipped\n(?=(.*))", output, re.MULTILINE):
         if found[1] == "RUN":
             name = found[2]
         elif found[1]:
