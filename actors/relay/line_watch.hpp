@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <bitset>
 #include <map>
+#include <set>
 
 namespace hearth::relay {
 
@@ -17,15 +18,17 @@ class LineWatch {
 
   void observe(const NodeId& directory, Millis took) {
     auto& [best, delays] = directories_[directory];
+    connected_.insert(directory);
     best = std::min(best, took);
     delays <<= 1U;
     delays[0] = took > best + std::max(Lateness::margin, best);
   }
-  void lose(const NodeId& directory) { directories_.erase(directory); }
+  /// Its times are kept, because a poor line also breaks connections.
+  void lose(const NodeId& directory) { connected_.erase(directory); }
 
   [[nodiscard]] bool is_poor() const {
-    return !directories_.empty() && std::ranges::all_of(directories_, [](const auto& each) {
-      return each.second.delays.count() >= delays_of_a_fault;
+    return !connected_.empty() && std::ranges::all_of(connected_, [this](const NodeId& each) {
+      return directories_.at(each).delays.count() >= delays_of_a_fault;
     });
   }
 
@@ -35,6 +38,7 @@ class LineWatch {
     std::bitset<reports_judged> delays;
   };
   std::map<NodeId, Times> directories_;
+  std::set<NodeId> connected_;
 };
 
 }  // namespace hearth::relay
