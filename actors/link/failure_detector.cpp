@@ -76,6 +76,9 @@ std::optional<PeerHealth> FailureDetector::on_pong(LinkSession& session, const F
   const auto before = std::pair(session.is_late, session.finds_us_late);
   auto& lateness = lateness_[session.peer->role];
   lateness.observe(session.peer->node, probe->second.round_trip(), now);
+  if (role_ == Role::directory && lateness.is_often_delayed(session.peer->node)) {
+    lateness.find_late(session.peer->node, now);
+  }
   session.finds_us_late = pong.error == ErrorCode::timed_out;
   session.is_late =
       lateness.is_late(session.peer->node, now) || (role_ == Role::client && session.finds_us_late);

@@ -11,6 +11,8 @@ void Lateness::observe(const NodeId& peer, Millis took, Instant now) {
   auto& present = present_[peer];
   known.best = std::min(known.best, took);
   present.is_delayed = is_delayed(peer, took);
+  present.delays <<= 1U;
+  present.delays[0] = present.is_delayed;
   if (!present.is_delayed || 2 * delayed() > present_.size()) {
     present.outlier_since.reset();
   } else if (!present.outlier_since) {
@@ -39,6 +41,14 @@ bool Lateness::is_delayed(const NodeId& peer, Millis took, int round_trips) cons
 bool Lateness::is_late(const NodeId& peer, Instant now) const {
   const auto found = known_.find(peer);
   return found != known_.end() && now < found->second.late_until;
+}
+
+bool Lateness::is_often_delayed(const NodeId& peer) const {
+  constexpr std::size_t delays_of_a_fault = 6;
+  const auto is_timely = [](const auto& each) { return each.second.delays.none(); };
+  const auto& own = present_.at(peer);
+  return own.is_delayed && own.delays.count() >= delays_of_a_fault &&
+         2 * std::ranges::count_if(present_, is_timely) >= std::ssize(present_);
 }
 
 bool Lateness::are_all_delayed() const {

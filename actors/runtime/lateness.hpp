@@ -3,6 +3,7 @@
 #include "messages/base/ids.hpp"
 #include "messages/base/types.hpp"
 
+#include <bitset>
 #include <map>
 #include <optional>
 
@@ -32,12 +33,16 @@ class Lateness {
   /// Whether `took` is too long for an exchange of `round_trips` round trips with this peer.
   [[nodiscard]] bool is_delayed(const NodeId& peer, Millis took, int round_trips = 1) const;
   [[nodiscard]] bool is_late(const NodeId& peer, Instant now) const;
+  /// Whether `peer` is delayed again and again, as on a line that loses packets, while at least
+  /// half of all peers have not been lately. It must have been observed, and not lost since.
+  [[nodiscard]] bool is_often_delayed(const NodeId& peer) const;
   [[nodiscard]] bool are_all_delayed() const;
 
  private:
   struct Present {
     bool is_delayed = false;
     std::optional<Instant> outlier_since;
+    std::bitset<32> delays;  ///< Of its last answers.
   };
   struct Known {
     Millis best = best_max;

@@ -56,6 +56,17 @@ TEST_F(LatePeers, OneThatComesAndGoesStaysLateAndThenReturns) {
   EXPECT_EQ(after(10s, {1ms, 80ms, 80ms}), "---");
 }
 
+TEST_F(LatePeers, OneThatDelaysEveryThirdAnswerIsFoundUnlessAllDo) {
+  for (int round = 1; round <= 6; ++round) {
+    after(2s, {1ms, 80ms});
+    after(1s, {300ms, 80ms});
+    EXPECT_EQ(lateness.is_often_delayed(nth_node(0)), round == 6);
+  }
+  after(1s, {1ms, 400ms});
+  after(1s, {300ms, 80ms});
+  EXPECT_FALSE(lateness.is_often_delayed(nth_node(0)));
+}
+
 TEST_F(LatePeers, OneThatIsLateAgainWhenWorkReturnsStaysAwayLonger) {
   EXPECT_EQ(after(5s, {700ms, 80ms, 80ms}), "L--");
   EXPECT_EQ(after(25s, {1ms, 80ms, 80ms}), "---");

@@ -96,7 +96,8 @@ std::vector<Cell> all_cells() {
 std::vector<Cell> cells_to_play() {
   const std::set<std::string> found{"edge_process_slow_3",   "edge_link_loss_2",
                                     "edge_link_bandwidth_3", "superpeer_link_loss_2",
-                                    "region_link_latency_2", "leader_node_replace_1"};
+                                    "region_link_latency_2", "leader_node_replace_1",
+                                    "leader_link_loss_2"};
   auto cells = all_cells();
   std::size_t number = 0;
   std::erase_if(cells, [&](const Cell& cell) {
