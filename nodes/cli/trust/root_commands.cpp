@@ -7,6 +7,7 @@
 #include "nodes/cli/local_nodes.hpp"
 #include "nodes/cli/support/change_notes.hpp"
 #include "nodes/cluster/admin/list_signing.hpp"
+#include "nodes/cluster/admin/local_directory.hpp"
 #include "nodes/cluster/admin/node_list_text.hpp"
 #include "nodes/cluster/admin/root_replacement.hpp"
 #include "nodes/cluster/admin/signing_record.hpp"
@@ -126,11 +127,16 @@ void print_root_plan(const trust::RootOrder& order, const trust::RootPlan& plan)
   static_cast<void>(flush_stdout());
 }
 
-Result<void> publish_root_change(const trust::RootOrder& order, const SignedList& list) {
+Result<void> publish_root_change(const trust::RootOrder& order, const trust::RootPlan& plan,
+                                 const SignedList& list) {
   const LocalNode files{{}, {}, order.folder / trust::cluster_file, order.folder / "node_list"};
   HEARTH_TRY(trust::record_nodes(order.folder, list.list.nodes, list.list.nodes));
   if (!order.kept.empty()) {
-    return write_file(files.node_list, list.bytes, 0644);
+    // Until a server has the list, a command elsewhere would amend the old one, and be undone.
+    const LocalDirectory server{order.folder, order.folder / "directory", plan.cluster,
+                                plan.newest};
+    return is_in_use(server.data) ? server.publish(list, std::nullopt)
+                                  : write_file(files.node_list, list.bytes, 0644);
   }
   const auto roots = seal::root_history(list.bytes, {}).back();
   HEARTH_TRY(pin_roots(files, roots, list.bytes));
@@ -157,7 +163,7 @@ Result<void> replace_root(const RootFlags& flags) {
     return Error{ErrorCode::value_invalid, "nothing was changed: --yes confirms this plan"};
   }
   HEARTH_TRY_VALUE(list, trust::sign_root_change(order, plan));
-  HEARTH_TRY(publish_root_change(order, list));
+  HEARTH_TRY(publish_root_change(order, plan, list));
   note_change(order.folder, "replace-root",
               "the keys have the fingerprint " + fingerprint_in_force(list.bytes, plan.cluster),
               flags.reason);
