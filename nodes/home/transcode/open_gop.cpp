@@ -58,7 +58,7 @@ std::vector<BytesView> nal_units_of(BytesView sample, bool is_annex_b) {
   return units;
 }
 
-/// Replaces each NAL unit for which `edit` returns another.
+/// Replaces each NAL unit for which `edit` returns another. An empty one removes it.
 template <class Edit>
 void edit_units(Sample& picture, bool is_annex_b, Edit edit) {
   Bytes data;
@@ -66,8 +66,9 @@ void edit_units(Sample& picture, bool is_annex_b, Edit edit) {
   bool is_changed = false;
   for (const auto unit : nal_units_of(picture.data, is_annex_b)) {
     const std::optional<Bytes> edited = edit(unit);
-    const auto kept = edited ? BytesView(*edited) : unit;
-    media::ByteWriter(data).big(is_annex_b ? 1 : kept.size(), 4).bytes(kept);
+    if (const auto kept = edited ? BytesView(*edited) : unit; !kept.empty()) {
+      media::ByteWriter(data).big(is_annex_b ? 1 : kept.size(), 4).bytes(kept);
+    }
     is_changed = is_changed || edited;
   }
   if (is_changed) {
@@ -276,6 +277,7 @@ void GopCloser::note_parameters(BytesView unit) {
   constexpr std::uint32_t picture_ids = 256;
   if (nal_type_of(unit) == nal_sequence) {
     sequence_ = read_sequence(NalEditor(unit));
+    sequence_unit_.assign(unit.begin(), unit.end());
   } else if (nal_type_of(unit) == nal_picture) {
     NalEditor in(unit);
     const auto id = in.code() % picture_ids;
@@ -304,9 +306,13 @@ bool GopCloser::opens_gop(const Sample& picture) const {
   return has_slices;
 }
 
+/// hls.js takes any I frame behind a sequence parameter set for a key frame, so a repeat goes.
 void GopCloser::hide_key_frame(Sample& picture) const {
   picture.is_key = false;
-  edit_units(picture, is_annex_b_, [](BytesView unit) {
+  edit_units(picture, is_annex_b_, [this](BytesView unit) -> std::optional<Bytes> {
+    if (std::ranges::equal(unit, sequence_unit_)) {
+      return Bytes();
+    }
     auto point = recovery_point_in(unit);
     return point ? std::optional(std::move(point->unit)) : std::nullopt;
   });

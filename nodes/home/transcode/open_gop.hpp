@@ -62,6 +62,7 @@ class GopCloser {
 
   bool is_annex_b_;
   std::optional<Sequence> sequence_;
+  Bytes sequence_unit_;                        ///< From which `sequence_` was read.
   std::map<std::uint32_t, Picture> pictures_;  ///< By their id.
   std::optional<Origin> origin_;               ///< Unset while the film's own numbers hold.
 };

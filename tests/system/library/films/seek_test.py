@@ -22,7 +22,8 @@ LEADING_S = 9 / 24
 
 def decode_strictly(streams, is_h264):
     """Returns the decoder's complaints, and for each stream its frames' times and hashes, and the
-    times of those key frames of H.264 that are no IDR frames."""
+    times of those key frames of H.264 that are no IDR frames. For hls.js, a sequence parameter set
+    marks a key frame too."""
     with tempfile.TemporaryDirectory(prefix="hearth-") as work:
         inputs, outputs = "", ""
         for index, data in enumerate(streams):
@@ -33,6 +34,7 @@ def decode_strictly(streams, is_h264):
                         f" {index}.frames")
             if is_h264:
                 outputs += (f"{picture} -c copy -bsf:v noise=amount=0:drop=not(key) {index}.keys"
+                            f"{picture} -c copy -bsf:v filter_units=pass_types=7 {index}.sps"
                             f"{picture} -c copy -bsf:v filter_units=pass_types=5 {index}.idr")
         command = f"ffmpeg -v error -copyts -filter_threads 1{inputs}{outputs}"
         ended = subprocess.run(command.split(), cwd=work, capture_output=True, text=True,
@@ -45,7 +47,8 @@ def decode_strictly(streams, is_h264):
             return [(time, digest) for time, _, digest in listed(path)] if path.exists() else []
 
         return "", [(without_copied_keys(rows(index, "frames")),
-                     dict(rows(index, "keys")).keys() - dict(rows(index, "idr")).keys())
+                     dict(rows(index, "keys") + rows(index, "sps")).keys()
+                     - dict(rows(index, "idr")).keys())
                     for index in range(len(streams))]
 
 
