@@ -5,6 +5,9 @@
 #include "nodes/home/media/byte_writer.hpp"
 #include "nodes/home/transcode/nal_editor.hpp"
 
+#include <range/v3/view/filter.hpp>
+#include <range/v3/view/take.hpp>
+
 #include <algorithm>
 #include <string_view>
 #include <vector>
@@ -345,7 +348,14 @@ std::optional<std::size_t> GopCloser::split(std::deque<Sample>& pictures, std::s
   }
   // H.264 cannot hide a picture. The copy is shown for 0.5 ms, which no screen notices.
   pictures[key].pts -= entry.ticks_per_second / 2000;
-  hide_key_frame(pictures[key]);
+  auto ahead = *this;  // The pictures that wait before the copy have not passed `rewrite` yet.
+  for (const auto& earlier :
+       pictures | ranges::views::take(key) | ranges::views::filter(&Sample::is_key)) {
+    for (const auto unit : nal_units_of(earlier.data, is_annex_b_)) {
+      ahead.note_parameters(unit);
+    }
+  }
+  ahead.hide_key_frame(pictures[key]);
   pictures.insert(pictures.begin() + static_cast<std::ptrdiff_t>(end), std::move(entry));
   return end;
 }
