@@ -81,25 +81,26 @@ void edit_units(Sample& picture, bool is_annex_b, Edit edit) {
 
 struct RecoveryPoint {
   std::uint32_t frames = 0;  ///< After so many, the pictures are right.
-  Bytes unit;                ///< With that message under a reserved type, which decoders ignore.
+  Bytes unit;                ///< If `frames` is zero, the unit with one in its place.
 };
 
 /// Broadcasters' encoders leave exact_match_flag at zero although their pictures match, so it is
 /// not read.
 std::optional<RecoveryPoint> recovery_point_in(BytesView unit) {
   constexpr std::uint32_t recovery_point = 6;
-  constexpr std::uint32_t reserved_type = 250;
   constexpr std::uint32_t goes_on = 255;
   NalEditor sei(unit);
   while (nal_type_of(unit) == nal_sei && sei.has_more()) {
-    auto type = sei.take(8);
+    auto type = sei.bits(8);
     if (type == recovery_point) {
-      sei.put(reserved_type, 8);
       sei.bits(8);  // The size.
-      const auto frames = sei.code();
+      const auto frames = sei.take_code();
+      sei.put_code(1);
+      sei.bits(5);  // The flags, and the bit that ends the message.
+      sei.take(2);  // The padding, whose room the longer code has taken.
       return RecoveryPoint{frames, sei.finish()};
     }
-    for (sei.put(type, 8); type == goes_on;) {
+    while (type == goes_on) {
       type = sei.bits(8);
     }
     std::size_t size = 0;
@@ -309,7 +310,9 @@ bool GopCloser::opens_gop(const Sample& picture) const {
   return has_slices;
 }
 
-/// hls.js takes any I frame behind a sequence parameter set for a key frame, so a repeat goes.
+/// Chromium begins only at a recovery point of zero frames. Firefox begins at any I frame, and its
+/// decoder shows nothing unless it meets some recovery point. hls.js takes an I frame behind a
+/// sequence parameter set for a key frame, so a repeated set goes.
 void GopCloser::hide_key_frame(Sample& picture) const {
   picture.is_key = false;
   edit_units(picture, is_annex_b_, [this](BytesView unit) -> std::optional<Bytes> {

@@ -33,7 +33,10 @@ def decode_strictly(streams, is_h264):
             outputs += (f"{picture} -fps_mode passthrough -enc_time_base 1/90000 -threads 1"
                         f" {index}.frames")
             if is_h264:
-                outputs += (f"{picture} -c copy -bsf:v noise=amount=0:drop=not(key) {index}.keys"
+                # MPEG-TS has no flags, and FFmpeg's parser would flag later recovery points too.
+                keys = ("-vf select=key -fps_mode passthrough -enc_time_base 1/90000"
+                        if data.startswith(b"G") else "-c copy -bsf:v noise=amount=0:drop=not(key)")
+                outputs += (f"{picture} {keys} {index}.keys"
                             f"{picture} -c copy -bsf:v filter_units=pass_types=7 {index}.sps"
                             f"{picture} -c copy -bsf:v filter_units=pass_types=5 {index}.idr")
         command = f"ffmpeg -v error -copyts -filter_threads 1{inputs}{outputs}"
