@@ -97,7 +97,7 @@ test("the film plays on when its region is lost, and the findings clear afterwar
   await says(page, new RegExp(`The stream moved to the region (?!${lost})`));
   await says(page, new RegExp(`directory ${lost} .* does not answer`));
   await page.getByText("Runbook: HearthServerDown").first().click();
-  await says(page, "Read its log and restart it");
+  await says(page, "Read the log of the process, and restart it");
   await says(page, "hearth drill run region-loss-hard");
   await page.getByText("Runbook: HearthServerDown").first().click();
   await picture("cluster", page, page.locator(".stage"));

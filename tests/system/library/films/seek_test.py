@@ -28,14 +28,17 @@ def decode_strictly(streams, is_h264):
         inputs, outputs = "", ""
         for index, data in enumerate(streams):
             Path(work, str(index)).write_bytes(data)
+            # FFmpeg's parser flags every recovery point, also one that lies frames ahead. So the
+            # key frames of MPEG-TS are the decoder's, and those of MP4 are the container's.
+            is_ts = data.startswith(b"G")
+            inputs += " -fflags +noparse+nofillin" if index and is_h264 and not is_ts else ""
             inputs += f" -threads 1 -err_detect explode -i {index}"
             picture = f" -map {index}:v -f framemd5"
             outputs += (f"{picture} -fps_mode passthrough -enc_time_base 1/90000 -threads 1"
                         f" {index}.frames")
             if is_h264:
-                # MPEG-TS has no flags, and FFmpeg's parser would flag later recovery points too.
-                keys = ("-vf select=key -fps_mode passthrough -enc_time_base 1/90000"
-                        if data.startswith(b"G") else "-c copy -bsf:v noise=amount=0:drop=not(key)")
+                keys = ("-vf select=key -fps_mode passthrough -enc_time_base 1/90000" if is_ts
+                        else "-c copy -bsf:v noise=amount=0:drop=not(key)")
                 outputs += (f"{picture} {keys} {index}.keys"
                             f"{picture} -c copy -bsf:v filter_units=pass_types=7 {index}.sps"
                             f"{picture} -c copy -bsf:v filter_units=pass_types=5 {index}.idr")
