@@ -23,7 +23,7 @@ bool is_plain(std::string_view text) {
   enum : std::uint8_t { beyond_ascii = 1, escaped = 2 };
   static constexpr auto kinds = [] {
     std::array<std::uint8_t, 256> table{};
-    std::fill(table.begin(), table.begin() + ' ', escaped);
+    std::fill_n(table.begin(), ' ', escaped);
     std::fill(table.begin() + 0x80, table.end(), beyond_ascii);
     for (const char c : std::string_view("\x7F\xC2\xE2\xEF\"\\&<>")) {
       table.at(static_cast<unsigned char>(c)) = escaped;
