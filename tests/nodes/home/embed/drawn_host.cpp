@@ -46,6 +46,7 @@ struct Slot {
 // Threads use these while the process exits.
 auto& slots = *new std::array<Slot, 2>;
 std::atomic<bool> is_exiting = false;
+const pid_t host_pid = ::getpid();
 std::atomic<int> playlists_made = 0;
 
 void expect(bool holds, const char* promise) {
@@ -295,6 +296,12 @@ int check_playlists() {
 }
 
 }  // namespace
+
+/// LeakSanitizer asks this. A forked child lacks the threads that hold the homes' memory.
+// NOLINTNEXTLINE(bugprone-reserved-identifier,readability-identifier-naming)
+extern "C" [[gnu::visibility("default")]] int __lsan_is_turned_off() {
+  return ::getpid() == host_pid ? 0 : 1;
+}
 
 int main(int /*count*/, char** arguments) {
   slots[0].data = "first";
