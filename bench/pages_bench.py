@@ -18,7 +18,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from outputs import upnp
-from pages import household
+from pages import first_screen, household
 from pages.requests import Prepared, all_requests
 from pages.site import HOME_PORT, Site, children_cpu_ms, receive
 
@@ -121,6 +121,9 @@ def measure(work: Path, options: argparse.Namespace) -> list[Row]:
             print(f"size {size}: the home's peak memory is {site.home.peak_mib():.0f} MiB")
             if size == 1 and re.search(options.only, "pictures"):
                 rows = picture_rows(site)
+    if re.search(options.only, "screen"):
+        rows.append(Row("the first screen of photos, waited for (a second visit)",
+                        *first_screen.first_and_second_ms(options.rounds), 1))
     return rows + [Row(f"{name} (usual library)", large_ms, costs[0][name], PAGE_RATIO_MAX)
                    for name, large_ms in costs[1].items()]
 
@@ -129,7 +132,8 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--seed", type=int, default=1)
     parser.add_argument("--rounds", type=int, default=7)
-    parser.add_argument("--only", default="", help="a pattern for the names of rows, or 'pictures'")
+    parser.add_argument("--only", default="",
+                        help="a pattern for the names of rows, or 'pictures' or 'screen'")
     parser.add_argument("--keep", type=Path, help="a folder that keeps the scanned homes")
     options = parser.parse_args()
     if not upnp.has_own_network():
