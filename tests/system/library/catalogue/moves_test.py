@@ -76,6 +76,12 @@ class MovesTest(unittest.TestCase):
         run = json.loads(self.site.request(f"/api/v1/{path}rescan", method="POST")[2])["run"]
         wait_for("the scan", lambda: self.site.api(path + "scan")["finished"] >= run)
 
+    def watch(self):
+        """Begins after the first scan's last reads, which prepare the tiles of the two photos."""
+        cache = self.site.data / "cache"
+        wait_for("the tiles", lambda: sum(file.name != "index" for file in cache.glob("*")) == 2)
+        return OpenedFiles(self.media)
+
     def ids(self):
         return sorted(item["id"] for item in self.site.media_items())
 
@@ -87,7 +93,7 @@ class MovesTest(unittest.TestCase):
         self.assertEqual(described(self.site), described(self.new_home()))
 
     def test_files_that_only_moved_are_not_opened(self):
-        before, opened = self.ids(), OpenedFiles(self.media)
+        before, opened = self.ids(), self.watch()
         self.move("Music/Ann/Shore/01 Anchor.flac", "Music/Ann/Shore/1.flac")
         self.move("Music/Ann/Shore/01 Anchor.lrc", "Music/Ann/Shore/1.lrc")
         self.rescan()
@@ -99,7 +105,7 @@ class MovesTest(unittest.TestCase):
         self.expect_what_a_first_scan_gives()
 
     def test_a_folder_that_moved_while_the_home_was_off_is_not_read(self):
-        before, opened = self.ids(), OpenedFiles(self.media)
+        before, opened = self.ids(), self.watch()
         self.site.stop()
         self.move("Music", "Records")
         self.site.start().scanned(4)
