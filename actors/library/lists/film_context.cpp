@@ -113,7 +113,7 @@ void FilmDescriber::describe_episode(Slot slot, Item& item) {
   context.series = series.id;
   context.season = groups.at(season).id;
   const auto part = separate_next_part(items_, slot);
-  context.next = seen_id(part == no_slot ? episode_after(items_, card) : part);
+  context.next = seen_id(part == no_slot ? episodes_.after(card) : part);
   context.poster = pictures_of(season).poster;
   context.backdrop = pictures_of(season).backdrop;
 }

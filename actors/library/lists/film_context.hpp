@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/library/lists/library_items.hpp"
+#include "actors/library/lists/series_progress.hpp"
 
 #include <map>
 
@@ -10,7 +11,7 @@ namespace hearth::home {
 /// on other files or on the user, such as posters, the next episode and watch progress.
 class FilmDescriber {
  public:
-  explicit FilmDescriber(const LibraryItems& items) : items_(items) {}
+  explicit FilmDescriber(const LibraryItems& items) : items_(items), episodes_(items) {}
 
   void describe(Ref ref, Item& item);
   /// Whether `item` is an episode, poster or backdrop of `root`, a series (any season) or season.
@@ -31,6 +32,7 @@ class FilmDescriber {
   [[nodiscard]] ItemId seen_id(Slot file) const;
 
   const LibraryItems& items_;
+  ViewingOrder episodes_;
   std::map<Slot, Pictures> pictures_;  ///< Cached by the index of a series or season.
 };
 

@@ -18,7 +18,7 @@ std::uint32_t watched_season(const StoredEntry& episode) {
   return facts.season != 0 ? facts.season : facts.before_season;
 }
 
-std::tuple<std::uint32_t, std::uint32_t, bool> viewing_place(const StoredEntry& episode) {
+ViewingOrder::Place viewing_place(const StoredEntry& episode) {
   const auto& facts = film_facts(episode);
   const bool is_placed = facts.before_season != 0;
   const auto number = is_placed ? std::max(facts.before_episode, 1U) : episode_rank(facts);
@@ -183,13 +183,34 @@ ListSource viewing_order_source(const LibraryItems& items, Slot series) {
   return {candidates, {}, key};
 }
 
-Slot episode_after(const LibraryItems& items, Slot episode) {
-  const auto& store = items.store();
-  const auto& groups = items.groups();
+Slot ViewingOrder::first_in(Slot season, const StoredEntry& after) {
+  const auto& store = items_.store();
+  auto& placed = seasons_[season];
+  if (placed.empty()) {
+    for (const auto slot : items_.groups().files(season)) {
+      placed.emplace_back(viewing_place(store.at(slot)), slot);
+    }
+    std::ranges::sort(placed);
+  }
+  auto first = no_slot;
+  auto at = std::ranges::lower_bound(placed, std::pair(viewing_place(after), Slot{0}));
+  while (first == no_slot && at != placed.end()) {
+    std::vector<Slot> alike;
+    for (const auto place = at->first; at != placed.end() && at->first == place; ++at) {
+      alike.push_back(at->second);
+    }
+    first = first_episode_after(store, alike, &after);
+  }
+  return first;
+}
+
+Slot ViewingOrder::after(Slot episode) {
+  const auto& store = items_.store();
+  const auto& groups = items_.groups();
   const auto season = groups.group_of(episode);
   const auto number = watched_season(store.at(episode));
   if (number == 0) {
-    return first_episode_after(store, groups.files(season), &store.at(episode));
+    return first_in(season, store.at(episode));
   }
   const auto next_within = [&](std::uint32_t last_season) {
     auto next = no_slot;
@@ -198,7 +219,7 @@ Slot episode_after(const LibraryItems& items, Slot episode) {
       if (own != 0 && (own < number || own > last_season)) {
         continue;
       }
-      const auto first = first_episode_after(store, groups.files(each.first), &store.at(episode));
+      const auto first = first_in(each.first, store.at(episode));
       if (first != no_slot && watched_season(store.at(first)) - 1U < last_season &&
           (next == no_slot || is_watched_before(store.at(first), store.at(next)))) {
         next = first;

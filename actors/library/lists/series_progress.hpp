@@ -3,7 +3,10 @@
 #include "actors/library/lists/library_items.hpp"
 
 #include <cstdint>
+#include <map>
 #include <set>
+#include <tuple>
+#include <utility>
 #include <vector>
 
 namespace hearth::home {
@@ -15,9 +18,24 @@ namespace hearth::home {
 /// Lists the episodes of a series as they are watched. Specials that have no place come last.
 [[nodiscard]] ListSource viewing_order_source(const LibraryItems& items, Slot series);
 
-/// Returns the episode after `episode`, or `no_slot`. A special that is not placed in a season
-/// follows only specials. Files with the same numbers are skipped unless their title differs.
-[[nodiscard]] Slot episode_after(const LibraryItems& items, Slot episode);
+/// ViewingOrder finds the next episodes for one reply, and sorts each season once for all of them.
+class ViewingOrder {
+ public:
+  /// The season less one, the number, and whether it is no special that goes before that number.
+  using Place = std::tuple<std::uint32_t, std::uint32_t, bool>;
+
+  explicit ViewingOrder(const LibraryItems& items) : items_(items) {}
+
+  /// Returns the episode after `episode`, or `no_slot`. A special that is not placed in a season
+  /// follows only specials. Files with the same numbers are skipped unless their title differs.
+  [[nodiscard]] Slot after(Slot episode);
+
+ private:
+  [[nodiscard]] Slot first_in(Slot season, const StoredEntry& after);
+
+  const LibraryItems& items_;
+  std::map<Slot, std::vector<std::pair<Place, Slot>>> seasons_;
+};
 
 struct SeriesProgress {
   std::uint32_t episode_count = 0;
