@@ -366,12 +366,24 @@ void SearchIndex::keep_those_with(const Word& word, std::vector<Slot>& slots) co
   const auto name_fits = [&](TextId name) {
     return judges_all ? fits[static_cast<Slot>(name)] != 0 : is_in_name(static_cast<Slot>(name));
   };
-  std::erase_if(slots, [&](Slot slot) {
-    const auto& record = records_[slot];
-    return !record.words ||
-           !((some_may_fit && std::ranges::any_of(record.names(), name_fits)) ||
-             (word.may_be_in(record.filter) && word.is_in(record.text(), record.title())));
-  });
+  const auto has_word = [&](const Record& record) {
+    return record.words &&
+           ((some_may_fit && std::ranges::any_of(record.names(), name_fits)) ||
+            (word.may_be_in(record.filter) && word.is_in(record.text(), record.title())));
+  };
+  // Records and their names lie all over the heap, and waiting for them would take the longest.
+  constexpr std::size_t ahead = 16;
+  std::size_t kept = 0;
+  for (std::size_t at = 0; at < slots.size(); ++at) {
+    if (at + 2 * ahead < slots.size()) {
+      __builtin_prefetch(&records_[slots[at + 2 * ahead]].words);
+      __builtin_prefetch(some_may_fit ? records_[slots[at + ahead]].words.get() : nullptr);
+    }
+    if (has_word(records_[slots[at]])) {
+      slots[kept++] = slots[at];
+    }
+  }
+  slots.resize(kept);
 }
 
 void SearchIndex::narrow(const SearchQuery& query, std::vector<std::uint8_t>& flags) const {
