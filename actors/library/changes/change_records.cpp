@@ -15,6 +15,7 @@
 #include "messages/home/personal_changed.hpp"
 
 #include <algorithm>
+#include <optional>
 #include <set>
 
 namespace hearth::home {
@@ -29,12 +30,16 @@ void keep_unseen_entries(ReplaceEntries& command, const LibraryItems& items) {
     return;
   }
   auto& entries = command.items;
-  const std::set<ItemId> given(entries.begin(), entries.end());
+  std::optional<std::set<ItemId>> given;  // Most playlists have no unseen entry.
   std::ptrdiff_t place = 0;
   for (const auto& id : playlist->second.items) {
-    if (!items.find(id) && !given.contains(id) &&
-        !(command.with_missing && items.find_missing(id))) {
-      entries.insert(entries.begin() + std::min(place, std::ssize(entries)), id);
+    if (!items.find(id) && !(command.with_missing && items.find_missing(id))) {
+      if (!given) {
+        given.emplace(entries.begin(), entries.end());
+      }
+      if (!given->contains(id)) {
+        entries.insert(entries.begin() + std::min(place, std::ssize(entries)), id);
+      }
     }
     ++place;
   }

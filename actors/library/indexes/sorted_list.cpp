@@ -190,6 +190,7 @@ class SortedList::Build {
 };
 
 void SortedList::touch(Ref ref) {
+  totals_.reset();
   if (!is_built_ && !build_) {
     return;
   }

@@ -2,12 +2,14 @@
 
 #include "actors/library/entries/slot_index.hpp"
 #include "actors/library/entries/work_budget.hpp"
+#include "messages/base/ids.hpp"
 
 #include <compare>
 #include <cstdint>
 #include <functional>
 #include <list>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -60,6 +62,14 @@ struct ListSource {
   std::function<bool(WorkBudget&)> prepare = {};
 };
 
+/// What the description of a playlist or the queue says about all its files.
+struct ListTotals {
+  std::uint64_t duration_ms = 0;
+  ItemId picture;                ///< The first file that has one.
+  std::uint64_t digest = 0;      ///< Of the ids in their order.
+  std::int64_t added_at_ms = 0;  ///< Of the newest file.
+};
+
 /// SortedList caches the order of a list's items, but not their sort keys. It sorts on first use.
 /// Later it re-inserts only the items reported to `touch`, or sorts again if there are many. Every
 /// call must pass a `ListSource` that defines the same list.
@@ -82,6 +92,8 @@ class SortedList {
 
   [[nodiscard]] bool is_sorted() const { return is_built_ && is_sorted_; }
   [[nodiscard]] std::size_t backlog() const { return touched_.size(); }
+  /// The caller fills it in, and the next `touch` clears it.
+  [[nodiscard]] std::optional<ListTotals>& totals() { return totals_; }
 
  private:
   friend class ListCache;
@@ -91,6 +103,7 @@ class SortedList {
 
   Refs refs_;
   Refs touched_;
+  std::optional<ListTotals> totals_;
   std::shared_ptr<Build> build_;  ///< Set only while `advance` is building the list.
   bool is_built_ = false;
   bool is_sorted_ = false;

@@ -120,15 +120,9 @@ ItemsPage empty_page(const LibraryItems& items) {
   return page;
 }
 
-/// Nothing for an item that is described in full even in a brief list.
-std::optional<Item> brief_item(const LibraryItems& items, Ref ref) {
-  if (!items.is_media(ref) || items.store().at(ref.slot()).kind == ItemKind::video) {
-    return std::nullopt;
-  }
-  Item item;
-  item.id = items.id(ref);
-  item.kind = items.store().at(ref.slot()).kind;
-  return item;
+/// Other items are described in full even in a brief list.
+bool may_be_brief(const LibraryItems& items, Ref ref) {
+  return items.is_media(ref) && items.store().at(ref.slot()).kind != ItemKind::video;
 }
 
 ItemsPage page_of(const LibraryItems& items, const PageRequest& request, const OpenList& list,
@@ -143,13 +137,18 @@ ItemsPage page_of(const LibraryItems& items, const PageRequest& request, const O
   page.items.reserve(end - at);
   ItemDescriber describer(items, request.choice.missing == Missing::exported);
   for (std::size_t bytes = 0; at < end; ++at) {
-    auto brief = form.is_brief ? brief_item(items, refs[at]) : std::nullopt;
-    auto item = brief ? std::move(*brief) : describer.describe(refs[at]);
-    bytes += encoded_bytes_max(item);
+    if (form.is_brief && may_be_brief(items, refs[at])) {
+      auto& brief = page.items.emplace_back();  // Moving an item costs as much as making it.
+      brief.id = items.id(refs[at]);
+      brief.kind = items.store().at(refs[at].slot()).kind;
+    } else {
+      page.items.push_back(describer.describe(refs[at]));
+    }
+    bytes += encoded_bytes_max(page.items.back());
     if (bytes > limits::list_bytes_max) {
+      page.items.pop_back();
       break;
     }
-    page.items.push_back(std::move(item));
   }
   if (at < refs.size()) {
     std::string position(1, static_cast<char>(list.order));

@@ -182,18 +182,13 @@ void ItemDescriber::describe_list(Ref ref, Item& item) const {
   if (!list.is_sequence) {
     return;
   }
-  item.duration_ms = 0;
-  for (const auto member : members) {
-    const auto& entry = items_.store().at(member.slot());
-    item.duration_ms += entry.duration_ms;
-    if (item.context.picture.is_zero() && items_.view().shows_picture(entry)) {
-      item.context.picture = entry.id;
-    }
-  }
+  const auto totals = totals_of(items_, list);
+  item.duration_ms = totals.duration_ms;
+  item.context.picture = totals.picture;
   if (item.id == view_id(View::queue)) {
     describe_queue(items_, item.context);
   } else if (ref.table() != Ref::Table::views) {
-    item.context.playlist = playlist_facts(items_, ref, members);
+    item.context.playlist = playlist_facts(items_, ref, list);
   }
   if (is_photo_album(items_, ref)) {
     item.details.tags["media"] = "photos";

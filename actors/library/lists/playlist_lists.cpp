@@ -12,7 +12,6 @@
 
 #include <algorithm>
 #include <iterator>
-#include <numeric>
 #include <utility>
 
 namespace hearth::home {
@@ -177,7 +176,8 @@ std::string playlist_stamp(const LibraryItems& items, Ref container, Missing mis
     return {};
   } else if (const auto query = smart_query_of(items, container)) {
     const auto songs = approved_songs(items, *query);
-    stamp = std::accumulate(songs.begin(), songs.end(), stamp, with_id_in);
+    stamp = id_hash(
+        {reinterpret_cast<const std::uint8_t*>(songs.data()), songs.size() * sizeof(ItemId)});
   } else if (container.is_entry()) {
     const bool lists_missing = missing != Missing::hidden && items.view().known() != nullptr;
     stamp = 2 * items.view().followed_files().revision() + (lists_missing ? 1 : 0);
@@ -189,7 +189,25 @@ std::string playlist_stamp(const LibraryItems& items, Ref container, Missing mis
          std::to_string(approved.files) + '#' + std::to_string(approved.stamp);
 }
 
-PlaylistFacts playlist_facts(const LibraryItems& items, Ref playlist, const Refs& members) {
+ListTotals totals_of(const LibraryItems& items, const OpenList& files) {
+  auto& kept = files.cached->totals();
+  if (kept) {
+    return *kept;
+  }
+  ListTotals totals;
+  for (const auto member : files.members()) {
+    const auto& entry = items.store().at(member.slot());
+    totals.duration_ms += entry.duration_ms;
+    totals.digest = with_id_in(totals.digest, entry.id);
+    totals.added_at_ms = std::max(totals.added_at_ms, entry.added_at_ms);
+    if (totals.picture.is_zero() && items.view().shows_picture(entry)) {
+      totals.picture = entry.id;
+    }
+  }
+  return kept.emplace(totals);
+}
+
+PlaylistFacts playlist_facts(const LibraryItems& items, Ref playlist, const OpenList& files) {
   PlaylistFacts facts;
   const auto query = smart_query_of(items, playlist);
   if (query) {
@@ -221,13 +239,12 @@ PlaylistFacts playlist_facts(const LibraryItems& items, Ref playlist, const Refs
     }
     facts.changed_at_ms = std::max({stored.changed_at_ms, stored.created_at_ms, std::int64_t{1}});
   }
-  for (const auto member : members) {
-    const auto& entry = items.store().at(member.slot());
-    facts.digest = with_id_in(facts.digest, entry.id);
-    // A song that arrived later than the edit has changed the playlist too.
-    facts.changed_at_ms = std::max(facts.changed_at_ms, entry.added_at_ms);
-  }
-  if (!query && (playlist.is_entry() || items.playlist(playlist).items.size() != members.size())) {
+  const auto totals = totals_of(items, files);
+  facts.digest = totals.digest;
+  // A song that arrived later than the edit has changed the playlist too.
+  facts.changed_at_ms = std::max(facts.changed_at_ms, totals.added_at_ms);
+  if (!query &&
+      (playlist.is_entry() || items.playlist(playlist).items.size() != files.members().size())) {
     facts.missing_count = static_cast<std::uint32_t>(
         std::ranges::count_if(playlist_entries(items, playlist, true), &Ref::is_missing));
   }

@@ -21,9 +21,11 @@ namespace hearth::home {
 /// catalogue and the caller's own data. It is empty for a container unrelated to playlists.
 [[nodiscard]] std::string playlist_stamp(const LibraryItems& items, Ref container, Missing missing);
 
-/// Returns a playlist's rules, author, change time and so on. `members` are its existing entries.
+/// `files` must list only files that exist. The result is kept for as long as that list is.
+[[nodiscard]] ListTotals totals_of(const LibraryItems& items, const OpenList& files);
+/// Returns a playlist's rules, author, change time and so on. `files` are its existing entries.
 [[nodiscard]] PlaylistFacts playlist_facts(const LibraryItems& items, Ref playlist,
-                                           const Refs& members);
+                                           const OpenList& files);
 /// Adds each visible smart playlist with faulty rules to `scan.problems`, unless a scan is running.
 void add_rule_problems(const LibraryItems& items, ScanShown& scan);
 /// Counts single-album playlist files and missing entries in `scan.skipped`, unless a scan runs.
