@@ -20,6 +20,7 @@ constexpr int keepalive_interval_s = 15;
 constexpr int keepalive_probes = 3;
 constexpr int user_timeout_ms = 30'000;
 constexpr std::size_t unsent_bytes = 512U << 10U;
+constexpr int receive_buffer_lock = 2;  ///< SOCK_RCVBUF_LOCK of <linux/socket.h>.
 
 void set(int socket, int level, int option, int value) {
   ::setsockopt(socket, level, option, &value, sizeof value);  // Best effort: none is vital.
@@ -61,6 +62,12 @@ void bound_unread(int socket, std::size_t bytes) {
   set(socket, SOL_SOCKET, SO_RCVBUF, static_cast<int>(bytes));
   // Linux derives the largest window from the buffer only while it tunes that buffer itself.
   set(socket, IPPROTO_TCP, TCP_WINDOW_CLAMP, static_cast<int>(2 * bytes));
+  // With a fixed size, Linux drops segments that it has announced room for, and the sender then
+  // waits 200 ms. An unlocked buffer grows instead, by about as much as is read at once.
+  int locks = 0;
+  socklen_t size = sizeof locks;
+  ::getsockopt(socket, SOL_SOCKET, SO_BUF_LOCK, &locks, &size);
+  set(socket, SOL_SOCKET, SO_BUF_LOCK, locks & ~receive_buffer_lock);
 }
 
 void bound_unsent(int socket, std::size_t bytes) {

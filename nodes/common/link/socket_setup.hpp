@@ -33,7 +33,8 @@ void allow_stalls(int socket);
 /// net.core.rmem_max or wmem_max, and then no longer tunes that buffer.
 [[nodiscard]] bool grants_buffer(int option, std::size_t bytes);
 
-/// Lets about `bytes` wait unread. Precondition: the kernel grants that much.
+/// Lets about `bytes` wait unread, and more once the reader has taken more in a round trip.
+/// Precondition: the kernel grants that much.
 void bound_unread(int socket, std::size_t bytes);
 
 /// Lets about `bytes` wait unsent. What is in flight does not count.
