@@ -6,14 +6,20 @@ minute of it through a gateway. One row adds the gateway's own CPU, and another 
 with a key frame every ten seconds. The peer is one FFmpeg process that writes the same minute as
 HLS with the same encoders and settings.
 
-Times are measured in Chromium, in Hearth's app, with a round trip of 80 ms as in edge_bench.py.
+The first byte after a seek is timed through the gateway, without distance. Before each seek the
+player fetches two segments at a viewer's pace. The peer starts FFmpeg at that place.
+
+Other times are taken in Chromium, in Hearth's app, with a round trip of 80 ms as in edge_bench.py.
 Tap to picture runs from the click on "Play" to the first frame that is shown. A seek goes to the
 middle of a segment that is not loaded, and ends with the first frame from there.
 """
 
 import os
 import statistics
+import subprocess
+import time
 import urllib.parse
+import urllib.request
 from pathlib import Path
 from typing import Any
 
@@ -27,6 +33,7 @@ from machine import eventually, run
 HERE = Path(__file__).resolve().parent
 PART = os.environ.get("HEARTH_BENCH_PART", "")
 FILMS = (("Minute", 60, 2), ("Sparse", 60, 10), ("Long (2020)", 180, 2))  # Seconds: all, a GOP.
+SEGMENT_S = 2
 SOUND = "-c:a aac -aac_coder fast -b:a 160k -ac 2"
 PICTURE = ("-vf yadif=deint=interlaced,scale=1280:720 -c:v libx264 -preset veryfast "
            "-profile:v high -crf 22 -g 120 -bf 0 -maxrate 5529k -bufsize 2764k")
@@ -50,17 +57,22 @@ def family_cpu_s(pid: int) -> float:
     return sum(map(int, fields[11:15])) / os.sysconf("SC_CLK_TCK")
 
 
-def hearth_cpu_s(cluster: Any, url: str, roles: tuple[str, ...]) -> float:
-    def fetch(part: str) -> bytes:
-        status, _, body = cluster.request(part, timeout=120)
-        assert status == 200, body
-        return bytes(body)
+def fetch(cluster: Any, url: str) -> bytes:
+    status, _, body = cluster.request(url, timeout=120)
+    assert status == 200, body
+    return bytes(body)
 
+
+def segments_of(cluster: Any, url: str) -> list[str]:
+    return [urllib.parse.urljoin(url, line) for line in fetch(cluster, url).decode().splitlines()
+            if not line.startswith("#")]
+
+
+def hearth_cpu_s(cluster: Any, url: str, roles: tuple[str, ...]) -> float:
     pids = [cluster.one(role)["pid"] for role in roles]
     before = sum(map(family_cpu_s, pids))
-    for line in fetch(url).decode().splitlines():
-        if not line.startswith("#"):
-            fetch(urllib.parse.urljoin(url, line))
+    for segment in segments_of(cluster, url):
+        fetch(cluster, segment)
     # FFmpeg's exit ends the last segment, so its time has been added to the home's by now.
     return sum(map(family_cpu_s, pids)) - before
 
@@ -92,6 +104,37 @@ def measure_cpu(work: Path) -> None:
                         for _ in range(ROUNDS)])
 
 
+def hearth_seek_ms(cluster: Any, segments: list[str], target: int) -> float:
+    for segment in segments[:2]:
+        fetch(cluster, segment)
+        time.sleep(SEGMENT_S)
+    direct = urllib.request.build_opener(urllib.request.ProxyHandler({}))
+    began = time.monotonic()
+    with direct.open(segments[target]) as answer:
+        assert answer.read(1)
+        return (time.monotonic() - began) * 1000
+
+
+def ffmpeg_seek_ms(film: Path, target: int) -> float:
+    began = time.monotonic()
+    with subprocess.Popen(["ffmpeg", "-v", "quiet", "-nostdin", "-ss", str(target * SEGMENT_S),
+                           "-i", film, "-c:v", "copy", *SOUND.split(), "-f", "mpegts", "-"],
+                          stdout=subprocess.PIPE) as peer:
+        assert peer.stdout and peer.stdout.read(1)
+        peer.kill()
+        return (time.monotonic() - began) * 1000
+
+
+def measure_seek(work: Path) -> None:
+    with hearth(work, len(FILMS)) as cluster:
+        film = film_named(cluster, "Long")
+        segments = segments_of(cluster, film["hlsUrl"])
+        report("First byte after a seek, ms (FFmpeg)",
+               [(hearth_seek_ms(cluster, segments, target),
+                 ffmpeg_seek_ms(work / "Media" / film["fileName"], target))
+                for target in range(40, 40 + 5 * ROUNDS, 5)])
+
+
 def measure_latency(work: Path) -> None:
     with (hearth(work, len(FILMS), "--drills", "--netns") as cluster,
           chromium("gateway", work / "browser", HERE / "film_bench_steps.mjs", cluster.edge["ca"],
@@ -115,8 +158,10 @@ def measure_latency(work: Path) -> None:
 def measure(work: Path) -> None:
     print(f"{'metric (peer)':48}{'ours':>9}{'peer':>9}{'ratio':>7}{'rounds':>7}", flush=True)
     make_films(work)
-    if PART != "latency":
+    if PART in ("", "remux", "convert"):
         measure_cpu(work)
+    if PART in ("", "seek"):
+        measure_seek(work)
     if PART in ("", "latency"):
         measure_latency(work)
 

@@ -9,14 +9,17 @@ hearth_layer(node_sandbox FOLDER nodes/common/sandbox
   PUBLIC hearth::node_support
   PRIVATE PkgConfig::SECCOMP)
 
-# The program carries this library, because LD_PRELOAD cannot name a path that has a space.
+# The program carries these libraries, because LD_PRELOAD cannot name a path that has a space.
+add_library(late_arguments MODULE late_arguments.c)
+target_compile_definitions(late_arguments PRIVATE _GNU_SOURCE)
 add_library(inherited_input MODULE inherited_input.c)
 target_compile_options(inherited_input PRIVATE -U_FORTIFY_SOURCE)
 set(embed_script "${CMAKE_SOURCE_DIR}/.ci/cmake/embed_files.cmake")
 add_custom_command(OUTPUT embedded_files.cpp
-  COMMAND "${CMAKE_COMMAND}" -DOUT=embedded_files.cpp "-DFILES=$<TARGET_FILE:inherited_input>"
+  COMMAND "${CMAKE_COMMAND}" -DOUT=embedded_files.cpp
+    "-DFILES=$<TARGET_FILE:inherited_input>;$<TARGET_FILE:late_arguments>"
     -DFOLDER=nodes/common/sandbox -DNAMESPACE=sandbox -P "${embed_script}"
-  DEPENDS inherited_input "${embed_script}" VERBATIM)
+  DEPENDS inherited_input late_arguments "${embed_script}" VERBATIM)
 
 add_executable(hearth-sandbox sandbox_main.cpp "${CMAKE_CURRENT_BINARY_DIR}/embedded_files.cpp")
 target_link_libraries(hearth-sandbox PRIVATE hearth::node_sandbox)

@@ -2,8 +2,10 @@
 
 #include "messages/base/result.hpp"
 
+#include <cstddef>
 #include <cstdint>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace hearth::sandbox {
@@ -11,6 +13,11 @@ namespace hearth::sandbox {
 /// The exit statuses of `hearth-sandbox` when it does not get to run its program.
 inline constexpr int exit_not_confined = 126;
 inline constexpr int exit_not_executed = 127;
+
+/// A last argument of this text and a descriptor's number makes a program of `hearth-sandbox` load
+/// itself and wait for its arguments, as late_arguments.c describes. A static one just gets it.
+inline constexpr std::string_view late_arguments_option = "-arguments-from=";
+inline constexpr std::size_t late_arguments_bytes_max = 100'000;
 
 struct Policy {
   /// Files and folders that stay readable besides the system's libraries. They need not exist.

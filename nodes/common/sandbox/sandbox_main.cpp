@@ -15,6 +15,7 @@
 #include <fcntl.h>
 #include <filesystem>
 #include <string>
+#include <string_view>
 #include <sys/mman.h>
 #include <sys/prctl.h>
 #include <sys/stat.h>
@@ -28,11 +29,16 @@ namespace {
   std::_Exit(status);
 }
 
-/// Returns a descriptor of the library of inherited_input.c that closes on exec, or -1.
-int input_library() {
-  const auto code = hearth::sandbox::embedded_file("libinherited_input.so");
-  const int file = ::memfd_create("inherited_input", MFD_CLOEXEC);
+/// Returns a descriptor of an embedded library that closes on exec, or -1.
+int open_library(const char* name) {
+  const auto code = hearth::sandbox::embedded_file(name);
+  const int file = ::memfd_create(name, MFD_CLOEXEC);
   return ::write(file, code.data(), code.size()) == std::ssize(code) ? file : -1;
+}
+
+/// Keeps a library open for the program, and returns its entry in LD_PRELOAD.
+std::string preloaded(int library) {
+  return ::fcntl(library, F_SETFD, 0) == 0 ? " /proc/self/fd/" + std::to_string(library) : "";
 }
 
 bool cannot_be_reopened(const std::string& path) {
@@ -75,14 +81,20 @@ int main(int argc, char** argv) {
     policy.readable.push_back("/proc/self/fd/" + std::to_string(fd));
     policy.descriptors_max += 2;  // The program opens it again.
   }
-  const int library = input_library();  // A confined process cannot write it.
+  // A confined process cannot write them.
+  const int input_library = open_library("libinherited_input.so");
+  auto preloads = std::string_view(argv[argc - 1]).starts_with(sandbox::late_arguments_option)
+                      ? preloaded(open_library("liblate_arguments.so"))
+                      : "";
   const auto confined = sandbox::confine(policy);
   if (!confined) {
     fail(sandbox::exit_not_confined, confined.error().detail);
   }
-  if (std::ranges::any_of(policy.readable, cannot_be_reopened) &&
-      ::fcntl(library, F_SETFD, 0) == 0) {
-    ::setenv("LD_PRELOAD", ("/proc/self/fd/" + std::to_string(library)).c_str(), 1);
+  if (std::ranges::any_of(policy.readable, cannot_be_reopened)) {
+    preloads += preloaded(input_library);
+  }
+  if (!preloads.empty()) {
+    ::setenv("LD_PRELOAD", preloads.c_str(), 1);
   }
   ::execv(argv[2], argv + 2);
   fail(sandbox::exit_not_executed, "cannot execute " + program.string());

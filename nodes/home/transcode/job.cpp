@@ -1,9 +1,7 @@
 #include "nodes/home/transcode/job.hpp"
 
 #include "actors/client/stream_receiver_machine.hpp"
-#include "nodes/common/sandbox/find_program.hpp"
 #include "nodes/common/support/monitoring/logging.hpp"
-#include "nodes/common/support/program/companion_program.hpp"
 #include "nodes/common/support/text/time_text.hpp"
 #include "nodes/home/media/film_encoding.hpp"
 #include "nodes/home/transcode/ffmpeg_command.hpp"
@@ -16,7 +14,6 @@
 #include <fcntl.h>
 #include <fmt/format.h>
 #include <string>
-#include <unistd.h>
 #include <utility>
 
 namespace hearth::transcode {
@@ -37,21 +34,13 @@ constexpr std::size_t segment_read_bytes = segment_pipe_bytes / 2;
 /// FFmpeg writes 32 KiB at a time, and waking for each write costs more than cutting it. So an
 /// emptied pipe gets this long to fill, in which the quickest copy does not fill it to the brim.
 constexpr Millis refill_time{4};
+/// A player on the home's own computer needs the processors for its first picture.
+constexpr Millis start_time{1000};
 
-/// Returns the end for writing, which is invalid after a failure.
-UniqueFd open_pipe(boost::asio::posix::stream_descriptor& read_end) {
-  int ends[2];
-  if (::pipe2(ends, O_CLOEXEC) != 0) {
-    return {};
-  }
-  UniqueFd write_end(ends[1]);
+bool adopt(boost::asio::posix::stream_descriptor& pipe, UniqueFd read_end) {
   Failure failure;
-  read_end.assign(ends[0], failure);
-  if (failure) {
-    ::close(ends[0]);
-    return {};
-  }
-  return write_end;
+  pipe.assign(read_end.get(), failure);
+  return !failure && read_end.release() >= 0;
 }
 
 }  // namespace
@@ -176,17 +165,19 @@ std::uint64_t Job::furthest_position() const {
   return furthest;
 }
 
+void Job::prepare_seek(const Options& options, const Request& next) {
+  if (!standby_ && !request_.rendition.is_background && steady_now() - started_at_ >= start_time) {
+    standby_ = std::make_unique<Standby>(options, next);
+  }
+}
+
+void Job::take_standby(Job& earlier) {
+  if (!standby_ && earlier.standby_ && is_same_playing(earlier.request_, request_)) {
+    standby_ = std::move(earlier.standby_);
+  }
+}
+
 Result<void> Job::spawn(const Options& options) {
-  const auto launcher =
-      options.launcher.empty() ? companion_program("hearth-sandbox") : options.launcher;
-  if (::access(launcher.c_str(), X_OK) != 0) {
-    return Error{ErrorCode::converter_missing,
-                 "cannot start " + launcher + ": install Hearth again"};
-  }
-  const auto ffmpeg = sandbox::find_bundled_program(options.ffmpeg);
-  if (ffmpeg.empty()) {
-    return Error{ErrorCode::converter_missing, "the home cannot find FFmpeg: install it there"};
-  }
   // Only a converted picture in HLS has cuts, and only there can another process take over.
   if (!request_.cuts_ms.empty() && !request_.rendition.is_background) {
     slow_films_ = options.slow_films;
@@ -195,36 +186,26 @@ Result<void> Job::spawn(const Options& options) {
   auto command = claim_.is_film ? ffmpeg_arguments(request_.item, request_.rendition,
                                                    request_.cuts_ms, is_economical_)
                                 : music_arguments(request_.item, request_.rendition, request_.span);
-  logs::debug("transcode.started", fmt::format("{} {}", ffmpeg, fmt::join(command, " ")));
-  command.insert(command.begin(), {launcher, std::to_string(::getpid()), ffmpeg, "-progress",
-                                   "pipe:2", "-stats_period", "86400"});
-
-  const Error exhausted{ErrorCode::overloaded, "the home has run out of file descriptors"};
-  const auto write_end = open_pipe(pipe_);
-  const auto message_end = open_pipe(message_pipe_);
-  if (!write_end || !message_end) {
-    return exhausted;
-  }
-  if (cutter_) {
-    static_cast<void>(::fcntl(write_end.get(), F_SETPIPE_SZ, segment_pipe_bytes));
-  }
-  sandbox::ChildStreams streams{request_.file.get(), write_end.get(), message_end.get()};
-  for (const auto& each : request_.more_files) {
-    streams.more.push_back(each.get());
-  }
-  // Each malloc arena reserves 64 MiB of the limited address space.
-  auto child = sandbox::ChildProcess::spawn(std::move(command), streams, {"MALLOC_ARENA_MAX=2"});
+  logs::debug("transcode.started", fmt::format("{} {}", options.ffmpeg, fmt::join(command, " ")));
+  auto waiting = standby_ ? std::exchange(standby_, nullptr)->run(command) : std::nullopt;
+  auto process = waiting ? Result<FfmpegProcess>(std::move(*waiting))
+                         : start_ffmpeg(options, request_, std::move(command));
   request_.file.reset();
   request_.more_files.clear();
-  if (!child) {
-    return child.error().code == ErrorCode::not_found
-               ? Error{ErrorCode::converter_missing, child.error().detail}
-               : child.error();
+  if (!process) {
+    return process.error();
   }
-  child_ = std::move(child.value());
+  auto& [output, messages, child] = process.value();
+  if (cutter_) {
+    static_cast<void>(::fcntl(output.get(), F_SETPIPE_SZ, segment_pipe_bytes));
+  }
+  child_ = std::move(child);
   Failure failure;
   exit_.assign(child_->descriptor(), failure);
-  return failure ? exhausted : Result<void>();
+  if (failure || !adopt(pipe_, std::move(output)) || !adopt(message_pipe_, std::move(messages))) {
+    return Error{ErrorCode::overloaded, "the home has run out of file descriptors"};
+  }
+  return {};
 }
 
 void Job::start(const Options& options, std::function<void()> on_want,
@@ -234,6 +215,7 @@ void Job::start(const Options& options, std::function<void()> on_want,
     fail(spawned.error());
     return;
   }
+  started_at_ = steady_now();
   silent_work_max_ = options.silent_work_max;
   on_want_ = std::move(on_want);
   on_exit_ = std::move(on_exit);

@@ -3,6 +3,7 @@
 #include "nodes/common/sandbox/child_process.hpp"
 #include "nodes/common/sandbox/work_timer.hpp"
 #include "nodes/home/transcode/ffmpeg_messages.hpp"
+#include "nodes/home/transcode/ffmpeg_process.hpp"
 #include "nodes/home/transcode/segment_cutter.hpp"
 #include "nodes/home/transcode/transcoder.hpp"
 #include "nodes/home/transcode/turns.hpp"
@@ -55,6 +56,11 @@ class Job : public std::enable_shared_from_this<Job> {
   [[nodiscard]] bool wants_turn() const;
   [[nodiscard]] TurnClaim claim() const;
 
+  /// Loads another FFmpeg with the files of `next` for a seek, unless this job has only just begun.
+  /// It ends with this object, or goes to a later job of the same listener and film.
+  void prepare_seek(const Options& options, const Request& next);
+  void take_standby(Job& earlier);
+
   /// Starts FFmpeg or fails the job. `on_want` is called when `wants_turn` may have become true,
   /// and `on_exit` once the process is reaped.
   void start(const Options& options, std::function<void()> on_want, std::function<void()> on_exit);
@@ -96,11 +102,13 @@ class Job : public std::enable_shared_from_this<Job> {
 
   Request request_;
   std::unique_ptr<sandbox::ChildProcess> child_;
+  std::unique_ptr<Standby> standby_;
+  Instant started_at_;
   boost::asio::posix::stream_descriptor pipe_;
   boost::asio::posix::stream_descriptor exit_;  ///< It borrows the child's descriptor.
   boost::asio::steady_timer stall_timer_;
   boost::asio::steady_timer refilled_;  ///< When the pipe may be read again.
-  sandbox::WorkTimer silence_;  ///< Since the pending read of the pipe began.
+  sandbox::WorkTimer silence_;          ///< Since the pending read of the pipe began.
   Millis silent_work_max_{0};
   boost::asio::posix::stream_descriptor message_pipe_;
   std::array<char, 4096> message_buffer_{};

@@ -27,6 +27,8 @@ constexpr Millis music_wait_max{100'000};
 /// A song's FFmpeg takes little memory, so more of them may exist than may work at once.
 constexpr std::size_t songs_per_job = 4;
 constexpr Millis lingering_max{3000};
+/// A player that takes this long to ask for the next segment leaves time to prepare its next seek.
+constexpr Millis player_pause_min{50};
 
 bool is_film(const Job& job) {
   return !media::is_music(job.request().rendition.format);
@@ -178,6 +180,9 @@ std::shared_ptr<Job> JobTable::continue_or_replace(const Request& segment) {
   if (found != entries_.end()) {
     auto job = found->second.job;
     if (found->second.is_lingering) {
+      if (std::chrono::steady_clock::now() - found->second.left_at >= player_pause_min) {
+        job->prepare_seek(options_, segment);
+      }
       entries_.erase(found);
     }
     return job;
@@ -245,6 +250,9 @@ bool JobTable::make_room(const Job& job) {
 }
 
 void JobTable::start(Job& job) {
+  for (auto& [id, entry] : entries_) {
+    job.take_standby(*entry.job);
+  }
   job.start(
       options_, [this] { give_turns(); },
       [this] {
@@ -336,6 +344,7 @@ void JobTable::linger(Entries::iterator entry, Millis time) {
     remove(std::ranges::find_if(entries_, lingers));
   }
   entry->second.is_lingering = true;
+  entry->second.left_at = std::chrono::steady_clock::now();
   entry->second.deadline.expires_after(time);
   entry->second.deadline.async_wait(
       [this, id = entry->first](const boost::system::error_code&) { remove(entries_.find(id)); });

@@ -35,6 +35,7 @@ class JobTable {
     boost::asio::steady_timer header_due;
     bool has_early_header = false;
     bool is_lingering = false;  ///< The job has no reader, but one may come.
+    Instant left_at = {};       ///< When it began to linger.
   };
   using Entries = std::map<std::uint64_t, Entry>;
 
