@@ -51,6 +51,7 @@ static int main_with_late_arguments(int argc, char** argv, char** environment) {
 /* The C library's entry point, which runs the program's constructors and then calls `main`. */
 Start start_with_late_arguments __asm__("__libc_start_main");
 
+/* NOLINTNEXTLINE(readability-function-size): the C library fixes the parameters. */
 int start_with_late_arguments(Main* main, int argc, char** argv, void* init, void* fini,
                               void* loader_fini, void* stack_end) {
   union {
