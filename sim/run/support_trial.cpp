@@ -39,11 +39,11 @@ class SupportTrial final {
     auto& home = *household_.homes.front();
     const auto found = find(home);
     if (!found || found->name != household_.account || found->suspended_ms == 0) {
-      town_.record().violate("P1", "accounts",
-                             found
-                                 ? fmt::format("a home of {} leads to {}, suspended since {}",
-                                               household_.account, found->name, found->suspended_ms)
-                                 : "a home's label leads to no account");
+      town_.record().violate(
+          "P1", "accounts",
+          found ? fmt::format("a home of {} leads to {}, suspended since {}", household_.account,
+                              found->name, found->suspended_ms)
+                : "a home's label leads to no account");
       return;
     }
     const auto erasure = [&](const seal::SecretKey& key) {

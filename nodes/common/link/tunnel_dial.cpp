@@ -76,10 +76,10 @@ class OutgoingTunnel final : public TunnelPump {
 
   void shake_hands() {
     const auto& host = route_.edge.host;
-    auto name =
-        host.starts_with(edge::tunnel_label)
-            ? host
-            : std::string(edge::tunnel_label) + (numeric_address(route_.edge) ? "invalid" : host);
+    auto name = host.starts_with(edge::tunnel_label)
+                    ? host
+                    : std::string(edge::tunnel_label) +
+                          (numeric_address(route_.edge) ? "invalid" : host);
     SSL_ctrl(tls.native_handle(), SSL_CTRL_SET_TLSEXT_HOSTNAME, TLSEXT_NAMETYPE_host_name,
              name.data());
     text_ = to_text(route_.server) + "\n";

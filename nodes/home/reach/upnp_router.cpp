@@ -30,9 +30,7 @@ class UpnpRouter final : public Router {
     return found > 0 && *service() != '\0';
   }
 
-  std::string own_address() const override {
-    return own_.data();
-  }
+  std::string own_address() const override { return own_.data(); }
 
   std::optional<Uplink> uplink() override {
     UpnpText address{};
@@ -99,12 +97,8 @@ class UpnpRouter final : public Router {
   }
 
  private:
-  [[nodiscard]] const char* service() const {
-    return description_.first.servicetype;
-  }
-  [[nodiscard]] const char* firewall() const {
-    return description_.IPv6FC.servicetype;
-  }
+  [[nodiscard]] const char* service() const { return description_.first.servicetype; }
+  [[nodiscard]] const char* firewall() const { return description_.IPv6FC.servicetype; }
 
   UPNPUrls urls_{};
   IGDdatas description_{};

@@ -59,7 +59,8 @@ TEST(TagForms, EveryTaggersFiveStepsAreFiveStars) {
 }
 
 TEST(TagForms, AFolderOfAudiobooksHoldsNothingElse) {
-  for (const auto* path : {"/srv/Audiobooks/Tale/1.mp3", "/srv/Meine Hörbücher/1.mp3", "/a.M4B"}) {
+  for (const auto* path :
+       {"/srv/Audiobooks/Tale/1.mp3", "/srv/Meine Hörbücher/1.mp3", "/a.M4B"}) {
     EXPECT_TRUE(is_audiobook_path(path)) << path;
   }
   for (const auto* path :
