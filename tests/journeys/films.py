@@ -217,6 +217,18 @@ class Journey:
         app.holds("(tile => tile.ariaLabel === 'IMG_1000' && "
                   "tile.getBoundingClientRect().bottom < innerHeight)(document.activeElement)")
 
+    @step("A film whose clock stands still is loaded anew, and goes on at its place")
+    def outlast_a_standing_clock(self):
+        app = self.app
+        app.go("series")
+        app.tap(SERIES)
+        app.tap("Play S1 E2")
+        app.plays_from(0)
+        stood_at = app.browser.evaluate(f"({VIDEO}.playbackRate = 0, {VIDEO}.currentTime)")
+        app.output(lambda found: stood_at + 2 < found["time"] < stood_at + 10, paused=False)
+        assert app.plan()[0].startswith("Copied. ")
+        app.tap("Back")
+
     @step("The branch for Safari plays the home's HLS without hls.js")
     def watch_native_hls(self):
         app = self.app
@@ -271,6 +283,7 @@ def travel(work, media, name):
         journey.watch_on_slow_line()
         journey.look_at_photos()
         if is_webkit:
+            journey.outlast_a_standing_clock()
             journey.watch_native_hls()
 
 

@@ -38,6 +38,9 @@ export interface FilmStatus {
 
 const silenceMs = 20_000;
 const starvedSecondsMax = 4;
+const frozenSecondsMax = 3;
+/** Between a nudge of hls.js, and a second at the lowest speed. */
+const leastStepSeconds = 0.2;
 const firstSegmentSecondsMax = 10;
 /** MAX_START_GAP_JUMP of hls.js. */
 const lateStartSeconds = 2;
@@ -105,6 +108,8 @@ export class Film {
   /** How often the home has been asked in vain. */
   private tries = 0;
   private starvedSeconds = 0;
+  private frozenSeconds = 0;
+  private timeAtTick = 0;
   private unsettledSeconds = 0;
   private hasIgnoredDisconnect = false;
   /** The places that a run of skips passes are not saved, or the history would offer them. */
@@ -378,6 +383,7 @@ export class Film {
 
   private onTick(): void {
     this.settleReceiver();
+    this.watchClock();
     if (this.skippingSeconds > 0 && --this.skippingSeconds === 0) this.save();
     if (this.source.startsWith("blob:")) return;
     const isStarved = !video.paused && video.readyState < 3 && this.tries === 0;
@@ -386,6 +392,16 @@ export class Film {
     this.starvedSeconds = 0;
     void this.fitToHome();
     if (this.choices.peek().quality === "auto") void this.fitToLine();
+  }
+
+  /** After a seek, WebKitGTK may stand still and say that it plays. Only a reload ends that. */
+  private watchClock(): void {
+    const claimsToPlay = !video.paused && !video.seeking && video.readyState >= 3;
+    const hasMoved = Math.abs(video.currentTime - this.timeAtTick) >= leastStepSeconds;
+    const isFrozen = this.hls && !isChromium && claimsToPlay && !hasMoved;
+    this.timeAtTick = video.currentTime;
+    this.frozenSeconds = isFrozen ? this.frozenSeconds + 1 : 0;
+    if (this.frozenSeconds === frozenSecondsMax) this.onFailure("format");
   }
 
   /** A new plan has a smaller version if the home converts too slowly, or else says so. */
