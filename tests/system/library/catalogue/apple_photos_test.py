@@ -32,8 +32,14 @@ class ApplePhotosTest(HiddenSite):
         return database
 
     def wait_until_listed(self, top: pathlib.Path, *paths: str) -> None:
-        wait_for("the watcher", lambda: self.files(top) - self.before ==
-                 {self.music / path for path in paths}, pause=0.2)
+        # A scan may remove a folder in the middle of a walk, so the wait asks for one list.
+        def shown() -> set[str]:
+            return {each["fileName"] for each in self.pc.view("photos")} & both
+
+        both = {name_of(ONE), name_of(OTHER)}
+        wait_for("the watcher", lambda: shown() == set(map(name_of, paths))
+                 and self.pc.call("GET", "scan")["state"] == "idle", pause=0.2)
+        self.assertEqual(self.files(top) - self.before, {self.music / path for path in paths})
 
     def test_each_schema_hides_its_assets_and_their_companions(self) -> None:
         chance, shown = random.Random(1), set()
