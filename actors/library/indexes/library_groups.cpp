@@ -354,14 +354,19 @@ ItemId LibraryGroups::artist_id(const ArtistCredit& credit) const {
 
 void LibraryGroups::note_other_ids(const CatalogueStore& store, Slot album) {
   std::set<std::pair<std::string_view, std::string_view>> names;
+  std::set<std::pair<std::string_view, std::string_view>> usual;  // Each is folded only once.
   for (const auto file : files(album)) {
     const auto& entry = store.at(file);
-    const auto& title = store.text(entry.album);
     const auto credit = credits_.own_credit(store, file);
-    if (entry.album == TextId::empty
-            ? !credit.empty() || entry.genre != TextId::empty
-            : credit != credits_.credit(store, file) || has_lookalike_punctuation(title) ||
-                  has_lookalike_punctuation(credit)) {
+    if (entry.album != TextId::empty) {
+      (credit == credits_.credit(store, file) ? usual : names)
+          .emplace(store.text(entry.album), credit);
+    } else if (!credit.empty() || entry.genre != TextId::empty) {
+      names.emplace("", credit);
+    }
+  }
+  for (const auto& [title, credit] : usual) {
+    if (has_lookalike_punctuation(title) || has_lookalike_punctuation(credit)) {
       names.emplace(title, credit);
     }
   }
@@ -375,8 +380,9 @@ void LibraryGroups::note_other_ids(const CatalogueStore& store, Slot album) {
 
 void LibraryGroups::note_spellings(Slot holder) {
   std::set<ItemId> ids;
+  std::set<std::string_view> seen;
   for (const auto& [album, link] : groups_[holder].albums) {
-    if (has_lookalike_punctuation(link.spelling)) {
+    if (seen.emplace(link.spelling).second && has_lookalike_punctuation(link.spelling)) {
       ids.insert(exact_group_id(groups_[holder].collection, link.spelling));
     }
   }
