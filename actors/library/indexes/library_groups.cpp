@@ -354,18 +354,19 @@ ItemId LibraryGroups::artist_id(const ArtistCredit& credit) const {
 
 void LibraryGroups::note_other_ids(const CatalogueStore& store, Slot album) {
   std::set<std::pair<std::string_view, std::string_view>> names;
-  std::set<std::pair<std::string_view, std::string_view>> usual;  // Each is folded only once.
+  std::set<std::pair<std::string_view, std::string_view>> with_album_credit;
   for (const auto file : files(album)) {
     const auto& entry = store.at(file);
     const auto credit = credits_.own_credit(store, file);
     if (entry.album != TextId::empty) {
-      (credit == credits_.credit(store, file) ? usual : names)
+      (credit == credits_.credit(store, file) ? with_album_credit : names)
           .emplace(store.text(entry.album), credit);
     } else if (!credit.empty() || entry.genre != TextId::empty) {
       names.emplace("", credit);
     }
   }
-  for (const auto& [title, credit] : usual) {
+  // Folding a name is slow, and most tracks of an album have the same names.
+  for (const auto& [title, credit] : with_album_credit) {
     if (has_lookalike_punctuation(title) || has_lookalike_punctuation(credit)) {
       names.emplace(title, credit);
     }
