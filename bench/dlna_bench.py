@@ -20,8 +20,9 @@ import urllib.parse
 from collections.abc import Iterator
 
 from cluster import Cluster, padded_film, wait_for
+from harness import Home
 from outputs import upnp
-from outputs.dlna_site import Home, scanned_server, write_flat_folder
+from outputs.dlna_site import scanned_server, write_flat_folder
 
 TRACKS = 1000
 FILM_MIB = 256
@@ -133,7 +134,7 @@ def measure(work: pathlib.Path, stack: contextlib.ExitStack, rounds: int) -> Non
     (work / "minidlna.conf").write_text(MINIDLNA.format(work))
     (work / "nginx.conf").write_text(NGINX)
     print(f"{'metric (peer)':48}{'ours':>9}{'peer':>9}{'ratio':>7}{'rounds':>7}")
-    with Home(work, "--dlna", "lo") as home:
+    with Home.standalone(work, "--dlna", "lo") as home:
         server = scanned_server(TRACKS + 1)
         film = server.item("Colours in Motion").url
         with running(8301, "nginx", "-p", work, "-c", "nginx.conf", "-e", "stderr") as nginx:

@@ -38,7 +38,7 @@ from cluster import EdgeCluster, padded_film
 from dlna_bench import report
 from edge_bench_kept import measure_bytes, measure_kept
 from ffmpeg_tools import make
-from library.catalogue.prober_test import id3v2
+from library.catalogue.media_bytes import id3v2
 from machine import eventually, run
 from screen_bench import measure_screen, measure_tunnel
 from two_lans import on_host

@@ -19,7 +19,7 @@ from away_proxy import ProxiedHome
 from browsers import chromium
 from dlna_bench import report
 from ffmpeg_tools import make
-from library.catalogue.prober_test import id3v2
+from library.catalogue.media_bytes import id3v2
 from machine import run
 
 STEPS = Path(__file__).resolve().with_name("edge_bench_kept_steps.mjs")

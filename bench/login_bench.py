@@ -13,7 +13,7 @@ import tempfile
 import time
 
 from cluster import MEDIA, Cluster
-from directory.accounts_test import AUTH, Person
+from people import AUTH, Person
 
 NAMES = 3
 TRIES = 10  # Of each name: no more are let through in ten minutes.

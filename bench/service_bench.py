@@ -24,7 +24,7 @@ from pathlib import Path
 from typing import Any
 
 from cluster import PROGRAM, resident_bytes, wait_for
-from directory.founding_test import Node, Site
+from directory.founding_site import FoundedCluster, Node
 from stress_bench_idle import cpu_seconds, row
 
 OUTPUT = Path(os.environ["HEARTH_BENCH_OUTPUT"])
@@ -54,7 +54,7 @@ class Service:
     """The servers, founded by hand, and the runs of `hearth stress` against them."""
 
     def __init__(self) -> None:
-        self.site = Site()
+        self.site = FoundedCluster()
         self.directories = [self.site.node("directory", f"directory-{r}", r) for r in REGIONS]
         self.super_peers = [self.site.node("super-peer", f"super-peer-{r}", r) for r in REGIONS]
         self.servers: list[Node] = [*self.directories, *self.super_peers]

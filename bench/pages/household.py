@@ -8,8 +8,8 @@ import time
 from pathlib import Path
 
 import library_bench_files as files
-from library.catalogue.heif_test import box, copied_box
-from library.catalogue.prober_test import tiff
+from library.catalogue.heif_bytes import box, copied_box
+from library.catalogue.media_bytes import tiff
 from library.films.evening_library import DNG
 
 # What the usual library has. A size multiplies each of these.

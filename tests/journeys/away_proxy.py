@@ -5,7 +5,7 @@ import socket
 
 from browsers import chromium, started
 from cluster import free_port
-from home.backup_site import Home
+from home.backup_site import PublicHome
 from home.https_site import make_certificate
 from machine import eventually, step
 
@@ -38,7 +38,7 @@ class ProxiedHome:
     """A standalone home on the loopback, whose public address is nginx's."""
 
     def __init__(self, work):
-        self.work, self.port, self.pc = work, free_port(), Home(work / "pc")
+        self.work, self.port, self.pc = work, free_port(), PublicHome(work / "pc")
         self.url = f"https://localhost:{self.port}"
         self.certificate, _ = make_certificate(work / "proxy")
         self.pc.flags[self.pc.flags.index("--public-url") + 1] = self.url
@@ -46,7 +46,7 @@ class ProxiedHome:
     @contextlib.contextmanager
     def running(self, media):
         try:
-            yield self.pc.up("--standalone", "--media", media).scanned()
+            yield self.pc.up("--standalone", "--media", media).settle()
         finally:
             self.pc.stop()
 

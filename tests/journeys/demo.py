@@ -7,10 +7,9 @@ from pathlib import Path
 
 from built_files import debs
 from debian_root import DebianRoot
+from harness import DEMO_LINK, run_steps
 from machine import Machine, run, step
 from parts import run_parts
-from web.page_demo_test import DEMO_LINK
-from web.page_test import run_steps
 
 
 def leave_the_network():

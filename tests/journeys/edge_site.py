@@ -17,7 +17,7 @@ import network
 from browsers import started
 from home_api import download
 from machine import eventually, run
-from two_lans import HOME_NAME, Site, create_network, on_host
+from two_lans import HOME_NAME, TwoLans, create_network, on_host
 
 DOMAIN = "homes.hearth.test"
 ADDRESSES = {"edge": "192.0.2.5", "ca": "192.0.2.6"}
@@ -116,7 +116,7 @@ class Capture:
         return {each for each in needles if each in packets}
 
 
-class EdgeSite(Site):
+class EdgeSite(TwoLans):
     def __init__(self, work):
         super().__init__(work)
         self.edge = self.machine("edge", "edge")

@@ -1,11 +1,8 @@
 """Builds host programs against the packages and the tarball in bare roots. See README.md."""
 
 import contextlib
-import json
 import re
 import shutil
-import ssl
-import urllib.request
 from functools import partial
 from pathlib import Path
 
@@ -14,12 +11,12 @@ import network
 from built_files import debs, tarball
 from debian_root import SUITES, DebianRoot
 from edge_site import ADDRESSES, DOMAIN, create_edge_network, pebble
+from harness import Phone
 from home_api import download
-from household import TRACK, Household
+from household import TRACK, HouseholdStory
 from machine import Machine, eventually, run, step
 from outputs import upnp
 from parts import run_parts
-from suite import PATIENCE
 from two_lans import on_host
 
 TOOLS = ("g++", "make", "cmake", "pkgconf", "ca-certificates", "libnotify-dev",
@@ -51,32 +48,18 @@ target_link_libraries(host hearth::home PkgConfig::SYSTEM)
 """
 
 
-class Phone:
+def invited_phone(host, root):
     """A browser in a friend's network, which signs in with the code that the example prints."""
+    host.type("phone")
+    link = host.said(r"Code for a phone: (https://[^/]+/\S+/\w+)")[1]
+    return Phone.invited(link, "Pixel", ca=root, network=partial(on_host, "guest"))
 
-    def __init__(self, host, root):
-        host.type("phone")
-        self.origin, code = host.said(r"Code for a phone: (https://[^/]+)/\S+/(\w+)").groups()
-        self.opener = urllib.request.build_opener(
-            urllib.request.ProxyHandler({}), urllib.request.HTTPCookieProcessor(),
-            urllib.request.HTTPSHandler(context=ssl.create_default_context(cafile=root)))
-        self.call("session", {"invitation": code, "name": "Pixel"})
-        self.home = "homes/" + self.call("homes")["homes"][0]["id"]
 
-    def fetch(self, url, body=None):
-        request = urllib.request.Request(url, body and json.dumps(body).encode(),
-                                         {"Hearth-Page": "1", "Content-Type": "application/json"})
-        with on_host("guest"), self.opener.open(request, timeout=PATIENCE) as answer:
-            return answer.read()
-
-    def call(self, path, body=None):
-        return json.loads(self.fetch(f"{self.origin}/api/v1/{path}", body))
-
-    def play(self, host):
-        track = self.call(f"{self.home}/search?q=dawn")["items"][0]
-        assert self.fetch(track["mediaUrl"]) == TRACK.read_bytes()
-        host.said("Playing: owner Pixel Dawn")
-        return track["id"]
+def play(phone, host):
+    track = phone.at_home("GET", "search?q=dawn")["items"][0]
+    assert phone.fetch(track["mediaUrl"]) == TRACK.read_bytes()
+    host.said("Playing: owner Pixel Dawn")
+    return track["id"]
 
 
 class Integrator:
@@ -153,23 +136,23 @@ class Integrator:
                                           until=r"(hearth://\S+)\n")[1]
                 host.type(f"join {invitation} ann")
                 host.said("the home is in the account ann")
-                phone = Phone(host, root)
-                track = phone.play(host)
-                phone.call(f"{phone.home}/playlists", {"name": "Mine", "items": [track]})
+                phone = invited_phone(host, root)
+                track = play(phone, host)
+                phone.at_home("POST", "playlists", {"name": "Mine", "items": [track]})
             with step("  It is revoked, joins again, and the phone finds its playlist"):
                 pc.hearth("device", "revoke", phone.home.split("/")[1], "--data", "data/manager")
                 host.said("Type `join INVITATION` to join again.")
                 host.type(f"join {invitation} ann")
                 host.said(".* its public address has changed, .*")
-                again = Phone(host, root)
-                assert again.origin != phone.origin and again.play(host) == track
-                playlist, = again.call(f"{again.home}/views/playlists")["items"]
-                entries = again.call(f"{again.home}/items?parent={playlist['id']}")["items"]
+                again = invited_phone(host, root)
+                assert again.origin != phone.origin and play(again, host) == track
+                playlist, = again.at_home("GET", "views/playlists")["items"]
+                entries = again.at_home("GET", f"items?parent={playlist['id']}")["items"]
                 assert (playlist["title"], [each["id"] for each in entries]) == ("Mine", [track])
 
     def play_through_relay(self):
         machines = map(self.machine, ("server", "home", "laptop", "friend"))
-        with Household(*machines) as household, self.running("build/host") as home:
+        with HouseholdStory(*machines) as household, self.running("build/host") as home:
             invitation = household.start_server("--public", network.PUBLIC["server"])
             home.call("start")
             home.call("join", invitation, "ann")

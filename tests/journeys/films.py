@@ -12,13 +12,14 @@ from pathlib import Path
 import films_kodi
 import network
 from browsers import chromium, firefox
+from cluster import settle
 from film_checks import awkward, skips
 from films_app import STRICT_TAPS, VIDEO, App, has_colour
 from films_library import (BLUE, DISC_FILM, EPISODE_S, EPISODES, FILM, FORCED_LINE, HDR_FILM,
                            HEAVY_FILM, PHOTOS, PLOT, RED, SERIES, TONES_HZ, colour_at, line_at,
                            make_library)
 from home_api import HomeApi, download
-from machine import AS_USER, Machine, eventually, run, step
+from machine import AS_USER, Machine, run, step
 from sound_card import sound_card
 from two_lans import on_host
 from webkit import webkit
@@ -249,15 +250,12 @@ def new_home(folder, media, title=EPISODES[0]):
     home = Machine(folder, enter=[*network.enter("home"), *AS_USER], path=f"{programs}:/usr/bin")
     home.offsets_ms[0] = 1  # Only a process that starts with a shift can be shifted later.
 
-    def has_scanned():
-        assert api.request("homes")["homes"][0]["scan"]["state"] == "idle"
-        api.find(title)
-
     with contextlib.closing(home), on_host("home"):
         api = HomeApi(home.start("home", "--standalone", "--media", media, *films_kodi.HOME_FLAGS,
                                  until=r"Open (http://\S+)\n")[1])
         api.request("setup/finish", "POST")
-        eventually(has_scanned)
+        settle(lambda: api.call("scan"), gauge=home.work_pending)
+        api.find(title)
         yield home, api
 
 

@@ -2,7 +2,7 @@
 its own colour, so that what a player puts out tells the track and the place."""
 
 from ffmpeg_tools import make, output_of
-from library.catalogue.prober_test import heic_from, tiff, with_app1
+from library.catalogue.media_bytes import heic_from, tiff, with_app1
 from library.films.picture_subtitles import write_pgs
 
 SERIES, FILM, HDR_FILM, HEAVY_FILM = "Harbour Lights", "Red Desert", "Northern Sun", "Long Haul"

@@ -103,7 +103,7 @@ def running_host(*command):
         with theirs:
             process = subprocess.Popen(command, stdin=theirs, stdout=output, stderr=output)
         try:
-            yield [Home(process.pid, slot, ours, replies) for slot in (0, 1)]
+            yield [EmbeddedHome(process.pid, slot, ours, replies) for slot in (0, 1)]
             ours.shutdown(socket.SHUT_WR)
             process.wait(PATIENCE)
         finally:
@@ -114,7 +114,7 @@ def running_host(*command):
         assert ended == (0, b""), ended
 
 
-class Home:
+class EmbeddedHome:
     """One hearth_home of a host program, which is NULL until it is created."""
 
     def __init__(self, pid, slot, requests, replies):

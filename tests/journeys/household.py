@@ -41,7 +41,7 @@ def stored_list(machine, folder):
     return newest if (machine.folder / newest).exists() else DATA / folder / "node_list"
 
 
-class Household:
+class HouseholdStory:
     """A context manager that ends all processes, and prints their logs after a failure."""
 
     def __init__(self, server, home, laptop, friend):

@@ -9,7 +9,7 @@ import unittest
 from pathlib import Path
 
 from cluster import free_port
-from household import Household, digest, stored_list
+from household import HouseholdStory, digest, stored_list
 from machine import AS_USER, Machine, eventually, run, step
 from suite import PATIENCE
 
@@ -24,8 +24,8 @@ class HouseholdTest(unittest.TestCase):
         programs = Path(os.environ["HEARTH_PROGRAM"]).parent
         # Root's data folders are in /var/lib, so root appears to the program as an ordinary user.
         enter = AS_USER if os.geteuid() == 0 else []
-        with Household(*(Machine(work / name, enter=enter, path=programs)
-                         for name in ("server", "home", "laptop", "friend"))) as household:
+        with HouseholdStory(*(Machine(work / name, enter=enter, path=programs)
+                              for name in ("server", "home", "laptop", "friend"))) as household:
             self.go_through(household)
 
     def go_through(self, household):

@@ -7,7 +7,7 @@ import network
 from browsers import chromium
 from ffmpeg_tools import make
 from machine import eventually, step
-from two_lans import Site, create_network
+from two_lans import TwoLans, create_network
 
 STEPS = Path(__file__).with_name("household_tv_steps.mjs")
 FILM = "Night Ferry"
@@ -57,7 +57,7 @@ def with_household_tv(work):
     create_network()
     pictures = Path(os.environ.get("HEARTH_SCREENSHOTS", work))
     # The router is the other computer in the home's network, so it has the TV's browser.
-    with Site(work) as site, chromium("router", work / "tv", STEPS, None) as tv:
+    with TwoLans(work) as site, chromium("router", work / "tv", STEPS, None) as tv:
         def restart():
             site.home.stop()
             site.home.start("home", "--lan", "auto", *site.trust)

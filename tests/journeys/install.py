@@ -8,7 +8,7 @@ from pathlib import Path
 import network
 from built_files import debs
 from debian_root import CACHE, DebianRoot
-from household import Household
+from household import HouseholdStory
 from machine import SOURCE, Machine, run, step
 from parts import run_parts
 
@@ -17,7 +17,7 @@ SLEEP_S = int(os.environ.get("HEARTH_JOURNEY_SLEEP", "600"))
 
 def household_in(root):
     network.create()
-    return Household(*(
+    return HouseholdStory(*(
         Machine(Path("/home", host), root.path, network.enter(host) + root.add_user(host))
         for host in ("server", "home", "laptop", "friend")))
 

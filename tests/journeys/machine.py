@@ -10,6 +10,7 @@ import time
 from pathlib import Path
 
 from clocks import clock_shift_library
+from cluster import work_pending
 from suite import PATIENCE, POLL_S
 from terminal_log import TerminalProcess
 
@@ -85,6 +86,10 @@ class Machine:
             return found
 
         return eventually(printed)
+
+    def work_pending(self):
+        """The gauge for `cluster.settle`. The caller must be in the network of this home."""
+        return work_pending((self.folder / ".local/share/hearth/home/admin").read_text())
 
     def stop(self):
         self.process.terminate()

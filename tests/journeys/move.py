@@ -14,12 +14,12 @@ import urllib.request
 import network
 from access.family_site import make_song, titles
 from cluster import wait_for
+from harness import Machine
 from library.personal.itunes_library import library_xml, location
 from machine import step
 from move_databases import leave_database
 from move_outside import use_outside_services
 from move_servers import leave_navidrome_and_jellyfin
-from servers.serve_test import Machine
 
 SUPYSONIC = "http://127.0.0.1:5722"
 PASSWORD = "pä ss&word"
@@ -68,7 +68,7 @@ def is_supysonic_up():
         return False
 
 
-class Household:
+class MovingIn:
     def __init__(self, work):
         self.work, self.pc, self.media = work, Machine(work / "pc"), work / "media"
         for at, (artist, album, title) in enumerate(SONGS):
@@ -86,7 +86,7 @@ class Household:
         self.pc.run("library", "rescan")
 
     def ask(self, *words):
-        return json.loads(self.pc.run(*words, "--json"))
+        return self.pc.ask(*words)
 
     def as_ben(self, method, **parameters):
         query = urllib.parse.urlencode({**self.bens_app, "v": "1.16.1", "c": "journey", "f": "json",
@@ -163,7 +163,7 @@ class Household:
 
 
 def main(work):
-    household = Household(work)
+    household = MovingIn(work)
     try:
         household.start()
         with step("Ann imports from Supysonic, twice"), supysonic(work / "peer", work / "old"):

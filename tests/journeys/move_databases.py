@@ -7,15 +7,9 @@ import urllib.request
 from pathlib import Path
 from typing import Any
 
-from library.personal.server_databases import (
-    PLEX,
-    expected,
-    history,
-    write_jellyfin,
-    write_media,
-    write_plex,
-)
-from servers.serve_test import Machine
+from harness import Machine
+from library.personal.server_databases import (PLEX, expected, history, write_jellyfin, write_media,
+                                               write_plex)
 
 
 def bens_export(pc: Machine) -> Any:

@@ -5,9 +5,9 @@ import urllib.request
 
 from access.family_site import ffmpeg
 from cluster import wait_for
+from harness import run_steps
 from library.outside.outside_services import ANN, API_KEY, BEN, OutsideServices, colour_of
 from machine import step
-from web.page_test import run_steps
 
 VIDEOS = ("Films/Red Desert (2021).mkv", "Films/Twins (1999).mkv",
           "TV/Harbour Lights/Season 1/s01e01.mkv")

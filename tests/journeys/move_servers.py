@@ -3,8 +3,8 @@
 import json
 
 from access.family_site import ffmpeg
+from harness import Machine
 from library.personal.other_servers import Navidrome, serving, write_playlist_files, write_songs
-from servers.serve_test import Machine
 
 
 def leave_navidrome_and_jellyfin(work):

@@ -11,9 +11,10 @@ from pathlib import Path
 import music_playback
 import network
 import strawberry
+from cluster import settle
 from home_api import HomeApi, download
 from library.music import subsonic_music as music
-from machine import AS_USER, SOURCE, Machine, eventually, run, step
+from machine import AS_USER, SOURCE, Machine, run, step
 
 DESCRIPTION_REPOSITORY = "https://github.com/opensubsonic/open-subsonic-api"
 DESCRIPTION_COMMIT = "4c1819fb8dbd4390864f950942a7aa8f78732fe6"
@@ -38,12 +39,8 @@ def running_home(folder, program, *media):
         flags = [word for each in media for word in ("--media", each)]
         link = machine.start("home", "--standalone", *flags, until=r"Open (http\S+)\n")[1]
         api = HomeApi(link)
-
-        def has_scanned():
-            scan = api.call("scan")
-            assert scan["finished"] >= 1 and scan["state"] == "idle", scan
-
-        eventually(has_scanned)
+        is_todays = program == os.environ["HEARTH_PROGRAM"]
+        settle(lambda: api.call("scan"), gauge=machine.work_pending if is_todays else None)
         yield machine, api
         machine.stop()
 

@@ -92,9 +92,9 @@ class Week:
             self.servers.join_home(home, name, "--media", MEDIA / "Music")
         self.phone = self.servers.phone(self.homes["annika"], "--owner")
         self.assert_plays()
-        (song,) = [each for each in self.phone.call("views/tracks")["items"]
+        (song,) = [each for each in self.phone.at_home("GET", "views/tracks")["items"]
                    if each["title"] == "Dawn"]
-        self.link = self.phone.call("links", "POST", {"item": song["id"]})["mediaUrl"]
+        self.link = self.phone.at_home("POST", "links", {"item": song["id"]})["mediaUrl"]
 
     @step("Annika's phone fails, first because HTTPS is off, and then because the PC is")
     def find_causes(self):

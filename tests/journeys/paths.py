@@ -14,7 +14,7 @@ from ffmpeg_tools import make
 from home_router import HOME_IPV6, LAN, PUBLIC_UPLINK, Miniupnpd, accepts, bytes_sent_by, nft
 from machine import eventually, run, step
 from suite import PATIENCE
-from two_lans import HOME_NAME, Site, on_host
+from two_lans import HOME_NAME, TwoLans, on_host
 
 PORT = 24377
 MB = 1_000_000
@@ -286,7 +286,7 @@ class Journey:
 
 def main(work):
     home_router.create_network()
-    with Site(work) as site:
+    with TwoLans(work) as site:
         journey = Journey(site)
         journey.router.start()
         journey.start()

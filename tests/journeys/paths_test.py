@@ -8,14 +8,14 @@ import home_router
 import network
 from cluster import measured
 from paths import REVOKED_WITHIN_S, Journey
-from two_lans import Site
+from two_lans import TwoLans
 
 SKIPPED = 77
 
 
 def main(work):
     home_router.create_network()
-    with Site(work) as site:
+    with TwoLans(work) as site:
         journey = Journey(site)
         journey.start()
         journey.play_in_lan()

@@ -13,7 +13,7 @@ from browsers import chromium, firefox
 from edge_site import Capture, EdgeSite, create_edge_network, pebble
 from ffmpeg_tools import make
 from home_api import HomeApi, download
-from library.catalogue.prober_test import heic_from, tiff
+from library.catalogue.media_bytes import heic_from, tiff
 from machine import eventually, run, step
 from two_lans import on_host
 

@@ -7,11 +7,12 @@ from pathlib import Path
 import kodi_player
 import network
 from browsers import chromium
+from cluster import settle
 from home_api import HomeApi
 from machine import eventually, step
 from phone import BLUE, RED, assert_colour
-from two_lans import FRIENDS_LAN, Site, create_network, on_host
-from web.page_outputs_test import ALBUMS, EPISODE_S, SERIES, make_library
+from two_lans import FRIENDS_LAN, TwoLans, create_network, on_host
+from web.outputs_library import ALBUMS, EPISODE_S, SERIES, make_library
 
 STEPS = Path(__file__).with_name("screen_steps.mjs")
 FIRST, SECOND = ALBUMS
@@ -140,17 +141,18 @@ class Story:
 
 
 def wait_for_scan(machine):
-    def has_scanned():
+    def has_series():
         assert machine.json("library", "search", SERIES)["items"]
-        assert machine.json("homes")["homes"][0]["scan"]["state"] == "idle"
 
-    eventually(has_scanned)
+    eventually(has_series)
+    # The home's admin port is in another network.
+    settle(lambda: machine.json("homes")["homes"][0]["scan"], gauge=None, run=0)
 
 
 def with_screen(work):
     """At a home without a server, whose LAN address the phone and the TV open."""
     network.create()
-    with Site(work) as site, contextlib.ExitStack() as browsers:
+    with TwoLans(work) as site, contextlib.ExitStack() as browsers:
         link = site.home.start("home", "--standalone", "--media", make_library(work / "Media"),
                                "--lan", "lan", until=r"Open (http://\S+)\n")[1]
         with on_host("home"):
@@ -170,7 +172,7 @@ def with_screen(work):
 def with_kodi(work):
     """At a gateway in a friend's network, where Kodi is the renderer."""
     create_network()
-    with Site(work) as site, on_host("guest"):
+    with TwoLans(work) as site, on_host("guest"):
         site.start_servers()
         site.start_household(make_library(work / "Media"))
         wait_for_scan(site.laptop)

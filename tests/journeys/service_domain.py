@@ -9,7 +9,7 @@ import network
 from edge_site import DOMAIN, NAME_SERVER_ADMIN, set_addresses
 from household import MEDIA, TRACK
 from machine import eventually, run, step
-from years_servers import HOSTS, Phone, Servers
+from years_servers import HOSTS, Servers, guest_phone
 
 TYPO = "a" + DOMAIN  # It sorts before the right one.
 NEW = "new." + DOMAIN
@@ -36,7 +36,7 @@ def assert_named(servers, host, domain):
 
 
 def assert_plays_through_each_edge(servers, link):
-    phone = eventually(lambda: Phone(link, servers.root))
+    phone = eventually(lambda: guest_phone(link, servers.root))
     host = urlsplit(link).hostname
     for address in HOSTS.values():
         run(*network.enter("ca"), "curl", "-sSf", "--noproxy", "*",

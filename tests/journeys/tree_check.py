@@ -7,7 +7,7 @@ from pathlib import PurePosixPath
 
 from ffmpeg_tools import decode, make, pitch_of, probe, samples_of
 from home_api import OPENER, download
-from library.catalogue.prober_test import heic_from, tiff
+from library.catalogue.media_bytes import heic_from, tiff
 from machine import eventually
 
 LOGIN_LINK = r"Open (http://127\S+)\s"

@@ -47,7 +47,7 @@ def on_host(host):
             assert libc.setns(here.fileno(), 0) == 0
 
 
-class Site:
+class TwoLans:
     """A context manager that ends all processes, and prints all logs after a failure."""
 
     def __init__(self, work):

@@ -8,7 +8,7 @@ import players
 from ffmpeg_tools import make, pitch_of, probe, samples_of
 from machine import eventually, step
 from outputs import upnp
-from two_lans import FRIENDS_LAN, HOME_NAME, Site, create_network, on_host
+from two_lans import FRIENDS_LAN, HOME_NAME, TwoLans, create_network, on_host
 
 SERVER, RENDERER = "Ann", "Kitchen"
 # Every track is a tone of its own pitch in Hz and length in seconds.
@@ -176,7 +176,7 @@ def main(work):
     create_network()
     folder = work / "players"
     folder.mkdir()
-    with (Site(work) as site, on_host("tv"),
+    with (TwoLans(work) as site, on_host("tv"),
           players.gmediarender(network.enter("radio"), folder, RENDERER) as recording):
         with step("The home and the laptop are in two LANs, joined only by relays"):
             site.start_servers()

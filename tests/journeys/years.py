@@ -21,7 +21,7 @@ NOON = "Noon <live>"
 SUNDAY = ["Dawn", NOON, "Sunrise & Dew", "Dawn"]
 
 
-class Household:
+class Years:
     def __init__(self, servers):
         self.servers = servers
         self.pc = servers.machine("pc", "home")
@@ -45,23 +45,24 @@ class Household:
 
     def ids(self, phone):
         return {item["title"]: item["id"] for view in ("tracks", "albums")
-                for item in phone.call(f"views/{view}")["items"]}
+                for item in phone.at_home("GET", f"views/{view}")["items"]}
 
     def add_playlist(self, person, name, songs):
         phone = self.phones[person]
-        phone.call("playlists", "POST",
-                   {"name": name, "items": [self.ids(phone)[song] for song in songs]})
+        phone.at_home("POST", "playlists",
+                      {"name": name, "items": [self.ids(phone)[song] for song in songs]})
 
     def assert_whole(self):
         for person, phone in self.phones.items():
-            lists = {each["title"]: titles(phone.call(f"items?parent={each['id']}")["items"])
-                     for each in phone.call("views/playlists")["items"]}
+            lists = {each["title"]: titles(phone.items(f"parent={each['id']}"))
+                     for each in phone.at_home("GET", "views/playlists")["items"]}
             assert lists == self.playlists[person], (person, lists)
-            marked = sorted(titles(phone.call("views/favourites")["items"]))
+            marked = sorted(titles(phone.at_home("GET", "views/favourites")["items"]))
             assert marked == self.favourites[person], (person, marked)
             (file,) = self.media.rglob("*Dawn*")
             assert phone.play("dawn") == file.read_bytes()
-        assert {track["album"] for track in self.phones["Ben"].call("views/tracks")["items"]} == {
+        tracks = self.phones["Ben"].at_home("GET", "views/tracks")["items"]
+        assert {track["album"] for track in tracks} == {
             self.favourites["Ann"][-1]}, "Ben sees more than his folder"
 
     def check(self):
@@ -77,20 +78,21 @@ class Household:
             for name, songs in self.playlists[person].items():
                 self.add_playlist(person, name, songs)
             for title in self.favourites[person]:
-                phone.call(f"items/{self.ids(phone)[title]}/favourite", "PUT")
+                phone.at_home("PUT", f"items/{self.ids(phone)[title]}/favourite")
 
     @step("After the day's backup a phone is stolen, and revoked with all that it made")
     def lose_a_phone(self):
         stolen = self.servers.phone(self.pc, "--owner")
-        link = stolen.call("links", "POST", {"item": self.ids(stolen)["Dawn"]})["mediaUrl"]
-        app = stolen.call("app-passwords", "POST", {"name": "Thief", "owner": True})
+        link = stolen.at_home("POST", "links", {"item": self.ids(stolen)["Dawn"]})["mediaUrl"]
+        app = stolen.at_home("POST", "app-passwords", {"name": "Thief", "owner": True})
         ping = f"/rest/ping?u={app['user']}&p={app['password']}&v=1.16.1&c=x&f=json"
         self.revoked = [
             stolen.is_refused,
-            lambda: stolen.send(link.removeprefix(stolen.headers["Origin"]))[0] == 404,
-            lambda: json.loads(stolen.send(ping)[2])["subsonic-response"]["status"] == "failed"]
+            lambda: stolen.send("GET", link)[0] == 404,
+            lambda: json.loads(
+                stolen.send("GET", ping)[2])["subsonic-response"]["status"] == "failed"]
         assert not any(is_refused() for is_refused in self.revoked)
-        login = json.loads(stolen.send("/api/v1/session")[2])["login"]["id"]
+        login = json.loads(stolen.send("GET", "/api/v1/session")[2])["login"]["id"]
         self.pass_a_day()
         self.pc.hearth("login", "revoke", login, "--with-created")
 
@@ -110,7 +112,7 @@ class Household:
         ann, filler = self.phones["Ann"], self.pc.folder / DATA / "filler"
 
         def saving_answers(status):
-            assert ann.send(f"/api/v1/homes/{ann.home}/queue", "PUT", {"items": []})[0] == status
+            assert ann.send("PUT", f"/api/v1/{ann.home}/queue", {"items": []})[0] == status
 
         with step("The home's disk fills, and it refuses changes"):
             run("dd", "if=/dev/zero", f"of={filler}", "bs=1M", code=1)
@@ -187,7 +189,7 @@ class Household:
 def main(work):
     with Servers(work) as servers:
         servers.start()
-        household = Household(servers)
+        household = Years(servers)
         shutil.copytree(MEDIA / "Music", household.media)
         for number in range(60):  # So that the catalogue has blocks of its own in the log.
             shutil.copy(min(household.media.glob("*.mp3")), household.media / f"Copy {number}.mp3")

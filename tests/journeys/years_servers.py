@@ -9,17 +9,16 @@ The domain leads to the host `edge`, where the first server and its successors r
 """
 
 import contextlib
-import http.client
 import json
 import os
 import shutil
-import ssl
 import subprocess
 from pathlib import Path
 from urllib.parse import urlsplit
 
 import network
 from edge_site import ADDRESSES, DOMAIN, allow_low_ports, create_edge_network, pebble
+from harness import Phone
 from household import DATA, MEDIA, TRACK
 from machine import AS_USER, Machine, eventually, step
 from two_lans import on_host
@@ -29,48 +28,10 @@ ANY_PORTS = ("--http", "127.0.0.1:0", "--admin", "127.0.0.1:0")
 UNREACHABLE = 6
 
 
-class Phone:
+def guest_phone(link, root):
     """A browser in another network, which signs in with the link of `hearth login invite`."""
-
-    def __init__(self, link, root):
-        self.host = urlsplit(link).netloc
-        self.context = ssl.create_default_context(cafile=root)
-        self.headers = {"Hearth-Page": "1", "Origin": f"https://{self.host}",
-                        "Content-Type": "application/json"}
-        status, head, body = self.send("/api/v1/session", "POST",
-                                       {"invitation": link.rsplit("/", 1)[1], "name": "Phone"})
-        assert status == 200, (status, body)
-        self.headers["Cookie"] = head["set-cookie"].split(";")[0]
-        self.home = json.loads(self.send("/api/v1/homes")[2])["homes"][0]["id"]
-
-    def send(self, path, method="GET", body=None):
-        """Returns status, header and body. No connection is an AssertionError, for `eventually`."""
-        connection = http.client.HTTPSConnection(self.host, timeout=15, context=self.context)
-        try:
-            with on_host("guest"), contextlib.closing(connection):
-                connection.request(method, path, None if body is None else json.dumps(body),
-                                   self.headers)
-                answer = connection.getresponse()
-                return answer.status, answer.headers, answer.read()
-        except (OSError, http.client.HTTPException) as error:
-            raise AssertionError(f"{method} {path}: {error!r}") from error
-
-    def call(self, path, method="GET", body=None):
-        """A request below /api/v1/homes/HOME/, which must succeed."""
-        status, _, text = self.send(f"/api/v1/homes/{self.home}/{path}", method, body)
-        assert status < 300, (method, path, status, text[:300])
-        return json.loads(text or "null")
-
-    def play(self, word):
-        """The bytes of the first track that a search for `word` finds."""
-        found = [item for item in self.call(f"search?q={word}")["items"] if item.get("mediaUrl")]
-        assert found, f"nothing is called {word}"
-        status, _, body = self.send(found[0]["mediaUrl"].removeprefix(self.headers["Origin"]))
-        assert status == 200, status
-        return body
-
-    def is_refused(self):
-        return self.send(f"/api/v1/homes/{self.home}/search?q=a")[0] == 401
+    return Phone.invited(link, "Phone", ca=root, network=lambda: on_host("guest"), timeout=15,
+                         headers={"Origin": f"https://{urlsplit(link).netloc}"})
 
 
 class Servers:
@@ -165,7 +126,7 @@ class Servers:
 
     def phone(self, home, *flags):
         """`flags` are those of `hearth login invite`."""
-        return Phone(home.json("login", "invite", *flags)["url"], self.root)
+        return guest_phone(home.json("login", "invite", *flags)["url"], self.root)
 
     @step("The first server loses its disk, and is replaced")
     def replace_first(self):

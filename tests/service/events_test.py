@@ -14,8 +14,8 @@ import tempfile
 import unittest
 
 from cluster import MEDIA, PROGRAM, Cluster, EdgeCluster, https_connection, media_files, wait_for
+from harness import DEGRADED, Machine
 from seaweed import SECRET_KEY, Seaweed
-from servers.serve_test import DEGRADED, Machine
 
 MANUAL = pathlib.Path(__file__).parents[2] / "docs/operating/events.md"
 QUESTIONS = re.findall(r"```sql\n(.*?)```", MANUAL.read_text(), re.DOTALL)

@@ -11,9 +11,9 @@ from pathlib import Path
 
 from chart_cluster import Operator, Region
 from cluster import wait_for
+from harness import Household
 from pods import CHART, Image, Lan
 from seaweed import Seaweed
-from servers.paired_household import Household
 
 FAULT = ("sh", "/etc/hearth/fault.sh")
 
@@ -32,8 +32,8 @@ class PodsTest(unittest.TestCase):
             "edge": {"drainSeconds": 2}})
         self.addCleanup(self.region.close)
         self.operator = Operator(work, [self.region]).found(groups=2)
-        self.household = Household(work / "household", self.operator.root)
-        self.addCleanup(self.household.close)
+        self.household = Household(work / "household", self.operator.root / "invitation")
+        self.addCleanup(self.household.stop)
 
     def test_a_region_is_founded_scaled_drilled_and_restored(self):
         self.check_confinement()

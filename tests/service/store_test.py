@@ -8,8 +8,8 @@ import tempfile
 import unittest
 
 from cluster import MEDIA, PROGRAM, Cluster, wait_for
-from directory import export_test
-from directory.avatar_test import AVATAR, photo
+from directory.avatar_pictures import AVATAR, photo
+from directory.export_site import CLUSTER, ExportCase
 from people import AUTH, NOT_FOUND, UNREACHABLE, USAGE
 from seaweed import ACCESS_KEY, SECRET_KEY, Seaweed
 
@@ -32,7 +32,7 @@ class StoreTest(unittest.TestCase):
         self.assertIn(b"/big</Key>", self.s3.request("GET", "/?list-type=2&prefix=c%2F")[1])
 
     def test_a_cluster_is_restored_from_a_bucket(self):
-        lost = export_test.ExportTest()
+        lost = ExportCase()
         self.addCleanup(lost.doCleanups)
         lost.setUp()
         lost.site.environment.update(self.s3.environment())
@@ -63,10 +63,10 @@ class StoreTest(unittest.TestCase):
         lost.site.sign([new.block()])
         new.take_files()
         self.s3.stop()
-        lost.restore(new, "--yes-lose", export_test.CLUSTER, code=UNREACHABLE)
+        lost.restore(new, "--yes-lose", CLUSTER, code=UNREACHABLE)
         self.s3.start()
         wait_for("the volumes", lambda: self.s3.request("GET", path)[0] == 200, pause=0.5)
-        self.assertIn(newest, lost.restore(new, "--yes-lose", export_test.CLUSTER).stdout)
+        self.assertIn(newest, lost.restore(new, "--yes-lose", CLUSTER).stdout)
         new.start().ready()
         wait_for("it to lead alone", lambda: lost.leads_alone(new))
         for name in ("ann", "bob"):

@@ -54,6 +54,48 @@ def wait_for(what, condition, *, pause=0.05):
         time.sleep(pause)
 
 
+def work_pending(admin_address):
+    """Reads the gauge `hearth_library_work_pending` at a home's admin port, which must have it."""
+    return metrics_at(admin_address)["hearth_library_work_pending"]
+
+
+def settle(read_scan, *, gauge, run=1):
+    """Waits until a library has settled: the scan `run` has ended, no other one runs or is due,
+    and the tiles are prepared. Most tests call `Home.settle` or `Cluster.settle`.
+
+    `read_scan` returns the answer of GET .../scan, or None while the home is not reached. The
+    `scan` in a list of homes has no number, and needs `run=0`.
+
+    `gauge` returns the home's `work_pending`. None waits only for the scan, which is for an earlier
+    release and for an admin port that is out of reach. It is also for tests in which the gauge
+    stays up: a drive hangs, a file is open for writing, or tiles pause for 10 s after a stream.
+    """
+    def is_scanned():
+        scan = read_scan()
+        return scan and scan["state"] == "idle" and (run == 0 or scan["finished"] >= run)
+
+    def has_settled():
+        # The second read makes sure that the home's actor has taken the scanner's last report.
+        return is_scanned() and (gauge is None or (gauge() == 0 and is_scanned()))
+
+    wait_for("the library to settle", has_settled, pause=0.1)
+
+
+def metrics_at(admin_address):
+    """Sums of the samples of each metric, labels left out."""
+    host, port = admin_address.rsplit(":", 1)
+    connection = http.client.HTTPConnection(host, int(port), timeout=PATIENCE)
+    connection.request("GET", "/metrics")
+    sums = {}
+    for line in connection.getresponse().read().decode().splitlines():
+        if line and not line.startswith("#"):
+            name, value = line.rsplit(" ", 1)
+            name = name.split("{")[0]
+            sums[name] = sums.get(name, 0) + float(value)
+    connection.close()
+    return sums
+
+
 def measured(name, value, goal):
     """Prints a figure that depends on the machine's load, for `./dev bench deadline`."""
     print(f"\nmeasured {name} {value:.3f} {goal:.3f}", flush=True)
@@ -249,12 +291,26 @@ class Cluster:
     def media_items(self):
         return [item for item in self.items() if item["kind"] != "container"]
 
+    def home_admin(self):
+        return self.one("home")["admin"]
+
+    def settle(self, run=1):
+        path = f"homes/{self.home()['id']}/scan"
+        settle(lambda: self.api(path), gauge=lambda: work_pending(self.home_admin()), run=run)
+        return self
+
+    def rescan(self):
+        path = f"/api/v1/homes/{self.home()['id']}/rescan"
+        status, _, body = self.request(path, method="POST")
+        if status != 202:
+            raise Refused(path, status, body)
+        return self.settle(json.loads(body)["run"])
+
     def scanned(self, total):
-        """Waits until the home has been through its folders and holds `total` media files."""
-        def done():
-            scan = self.home()["scan"]
-            return scan["state"] == "idle" and len(self.media_items()) >= total
-        wait_for(f"{total} items", done, pause=0.2)
+        """Waits until the library has settled. It must then hold at least `total` media files."""
+        count = len(self.settle().media_items())
+        if count < total:
+            raise AssertionError(f"the library has {count} media files, and not {total}")
         return self
 
     def fetch(self, item, headers=None):
@@ -278,17 +334,7 @@ class Cluster:
 
     def metrics(self, process):
         """Sums of the samples of each metric of a process, labels left out."""
-        host, port = process["admin"].rsplit(":", 1)
-        connection = http.client.HTTPConnection(host, int(port), timeout=PATIENCE)
-        connection.request("GET", "/metrics")
-        sums = {}
-        for line in connection.getresponse().read().decode().splitlines():
-            if line and not line.startswith("#"):
-                name, value = line.rsplit(" ", 1)
-                name = name.split("{")[0]
-                sums[name] = sums.get(name, 0) + float(value)
-        connection.close()
-        return sums
+        return metrics_at(process["admin"])
 
 
 def https_connection(url, address, ca, timeout=PATIENCE, source=None):

@@ -6,43 +6,27 @@ import shutil
 import socket
 import unittest
 import urllib.error
-import urllib.request
 from pathlib import Path
 
-import embed_test
 import host_program as c
-from home_api import OPENER, HomeApi, download
+from harness import Phone
+from home_api import HomeApi, download
+from host_site import HostTest
 from household import MEDIA, TRACK
 from machine import eventually, run
 from outputs import upnp
-from suite import PATIENCE
 
 FILM = MEDIA / "Films/Upright.mp4"
 
 
-class Phone:
+def invited_phone(api, **holder):
     """A browser at the home's address in its own network."""
+    invitation = api.request(f"homes/{api.home}/logins/invitations", "POST", holder)["url"]
+    return Phone.invited(invitation, "Pixel")
 
-    def __init__(self, api, **holder):
-        invitation = api.request(f"homes/{api.home}/logins/invitations", "POST", holder)["url"]
-        self.origin, self.home, self.cookie = invitation.split("/#")[0], api.home, ""
-        self.secret = invitation.rsplit("/", 1)[1]
-        with self.open("/api/v1/session", {"invitation": self.secret, "name": "Pixel"}) as answer:
-            self.cookie = answer.headers["set-cookie"].split(";")[0]
 
-    def open(self, path, body=None, method=None):
-        return OPENER.open(urllib.request.Request(
-            path if "://" in path else self.origin + path, body and json.dumps(body).encode(),
-            {"Cookie": self.cookie, "Hearth-Page": "1", "Content-Type": "application/json"},
-            method=method), timeout=PATIENCE)
-
-    def call(self, path):
-        with self.open(f"/api/v1/homes/{self.home}/{path}") as answer:
-            return json.load(answer)
-
-    def play(self, item):
-        with self.open(self.call(f"items/{item['id']}")["mediaUrl"]) as answer:
-            answer.read()
+def media_url(phone, item):
+    return phone.at_home("GET", f"items/{item['id']}")["mediaUrl"]
 
 
 def findings(api):
@@ -53,7 +37,7 @@ def titles(api, view):
     return [item["title"] for item in api.call(f"views/{view}")["items"]]
 
 
-class WatchTest(embed_test.HostTest):
+class WatchTest(HostTest):
     def assert_refused(self, status, call, *arguments):
         with self.assertRaises(urllib.error.HTTPError) as refusal:
             call(*arguments)
@@ -90,15 +74,15 @@ class WatchTest(embed_test.HostTest):
         api = self.start_for_phones()
         track = api.find("dawn")
         api.request(f"homes/{api.home}/persons", "POST", {"name": "Mia", "everything": True})
-        own, mia = Phone(api, owner=True), Phone(api, person="Mia")
+        own, mia = invited_phone(api, owner=True), invited_phone(api, person="Mia")
         self.assertEqual(self.home.wait_for("changed", "/logins").value,
                          f"/api/v1/homes/{api.home}/logins")
         link = api.request(f"homes/{api.home}/links", "POST", {"item": track["id"]})
-        own.open(own.call(f"items/{track['id']}")["mediaUrl"], method="HEAD").close()
+        self.assertEqual(own.send("HEAD", media_url(own, track))[0], 200)
         self.assertEqual(api.call("activity"), {"plays": []})
         stored = {file: file.stat().st_size for file in (self.pc.folder / "data/log").iterdir()}
-        own.play(track)
-        mia.play(track)
+        own.fetch(media_url(own, track))
+        mia.fetch(media_url(mia, track))
         written = b"".join(file.read_bytes()[size:] for file, size in stored.items())
         for trace in (b"Dawn", bytes.fromhex(track["id"])):
             self.assertNotIn(trace, written)
@@ -109,9 +93,9 @@ class WatchTest(embed_test.HostTest):
                  {"kind": "owner", "device": "Pixel", "item": item},
                  {"kind": "person", "person": "Mia", "device": "Pixel"},
                  {"kind": "link", "share": link["title"]}]
-        self.assertEqual([api.call("activity")["plays"], own.call("activity")["plays"]],
+        self.assertEqual([api.call("activity")["plays"], own.at_home("GET", "activity")["plays"]],
                          [plays] * 2)
-        self.assert_refused(403, mia.call, "activity")
+        mia.at_home("GET", "activity", status=403)
         while api.call("activity")["plays"]:
             self.home.wait_for("changed", f"/api/v1/homes/{api.home}/activity")
 
@@ -140,7 +124,7 @@ class WatchTest(embed_test.HostTest):
         item = f"items/{track['id']}"
         link = api.request(f"homes/{api.home}/links", "POST", {"item": track["id"]})["url"]
         self.assertEqual(api.call(item)["path"], str(self.music / TRACK.name))
-        self.assertNotIn("path", Phone(api).call(item))
+        self.assertNotIn("path", invited_phone(api).at_home("GET", item))
         shared = link.replace("/s/", "/api/v1/shared/")
         for url in (shared, f"{shared}/{item}"):
             self.assertNotIn(str(self.music).encode(), download(url))
@@ -162,7 +146,7 @@ class WatchTest(embed_test.HostTest):
         self.music.rename(self.work / "away")
         while "folders" not in findings(api):
             self.home.wait_for("changed", "/api/v1/manage/health")
-        self.assert_refused(404, Phone(api).open, "/api/v1/manage/health")
+        invited_phone(api).get("manage/health", 404)
         self.assert_refused(404, api.request, "manage/folders")
 
     @unittest.skipUnless(upnp.has_own_network(), "it needs a network namespace of its own")
@@ -225,8 +209,8 @@ class WatchTest(embed_test.HostTest):
         self.home.call("set", "home.log_file", log)
         self.start_for_phones()
         api, _, key = self.join(invitation, "ann")
-        phone, track = Phone(api), api.find("dawn")
-        phone.play(track)
+        phone, track = invited_phone(api), api.find("dawn")
+        phone.fetch(media_url(phone, track))
         link = api.request(f"homes/{api.home}/links", "POST", {"item": track["id"]})
         download(link["mediaUrl"])
         password = api.request(f"homes/{api.home}/app-passwords", "POST", {"name": "Car"})
@@ -301,7 +285,7 @@ class WatchTest(embed_test.HostTest):
         api, _, first_key = self.join(invitation, "ann")
         base, film = f"homes/{api.home}", api.find("upright")
         api.request(f"{base}/persons", "POST", {"name": "Mia", "folders": [film["parent"]]})
-        phone = Phone(api, owner=True)
+        phone = invited_phone(api, owner=True)
         link = api.request(f"{base}/links", "POST", {"item": api.find("dawn")["id"]})["mediaUrl"]
         app = api.request(f"{base}/app-passwords", "POST", {"name": "Car", "owner": True})
         ping = f"{phone.origin}/rest/ping?v=1.16.1&c=t&apiKey={app['password']}"
@@ -322,12 +306,12 @@ class WatchTest(embed_test.HostTest):
         self.assertEqual(self.home.wait_for("joined").value, "bea")
         api = self.start_for_phones()
 
-        self.assert_refused(401, phone.open, "/api/v1/homes")
+        phone.get("homes", 401)
         self.assert_refused(404, download, link.replace(link.split("/media/")[0], phone.origin))
         self.assertNotIn(b'"ok"', download(ping))
         self.assertEqual([api.call("logins")["logins"], api.call("links")["links"]], [[], []])
-        mia = Phone(api, person="Mia")
-        self.assertEqual([len(mia.call(f"search?q={word}")["items"]) > 0
+        mia = invited_phone(api, person="Mia")
+        self.assertEqual([len(mia.at_home("GET", f"search?q={word}")["items"]) > 0
                           for word in ("upright", "dawn")], [True, False])
         eventually(lambda: self.pc.hearth("get", film["id"], "-o", "a", "--data", "data/manager"))
         old_manager, = (self.pc.folder / "data").glob("replaced-manager-*")

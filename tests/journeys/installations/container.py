@@ -15,7 +15,7 @@ from pathlib import Path
 import network
 from browsers import chromium
 from machine import SOURCE, eventually, run, step
-from two_lans import FRIENDS_LAN, Site, create_network
+from two_lans import FRIENDS_LAN, TwoLans, create_network
 
 STEPS = Path(__file__).parents[1] / "platforms_steps.mjs"
 NAS, DESKTOP, PHONE = "tv", "guest", "stranger"
@@ -173,7 +173,7 @@ def use_container(work, media):
 
 @step("A first run from another computer creates an account on a real server")
 def create_account(work, media):
-    with Site(work) as site, browsers(work, "second") as (desktop, phone):
+    with TwoLans(work) as site, browsers(work, "second") as (desktop, phone):
         server, nas = site.machine("serve", "server"), site.machine("headless", NAS)
         invitation = server.start("serve", "--public", network.PUBLIC["server"],
                                   until=r"(hearth://\S+)\n")[1]

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import http.client
-import json
 import re
 import time
 import urllib.parse
@@ -13,6 +11,7 @@ from typing import Any
 import network
 from built_files import tarball
 from ffmpeg_tools import make
+from harness import Phone
 from home_api import HomeApi
 from machine import SOURCE, eventually, run
 from suite import PATIENCE
@@ -73,35 +72,23 @@ class Computer:
         eventually(lambda: self.run("systemctl", "is-active", "multi-user.target"))
 
 
-class Phone:
-    """An owner's phone, which knows one port and has one cookie."""
+class OwnersPhone(Phone):
+    """It knows one port and has one cookie, but finds the computer at its present address."""
 
     def __init__(self, computer: Computer, invitation: str) -> None:
-        self.computer, self.cookie = computer, ""
-        self.port = int(urllib.parse.urlsplit(invitation).port or 0)
-        self.call("session", {"invitation": invitation.rsplit("/", 1)[1]})
-        self.home = self.call("homes")["homes"][0]["id"]
+        super().__init__(invitation, network=lambda: on_host("router"))
+        self.computer, self.port = computer, int(urllib.parse.urlsplit(invitation).port or 0)
+        self.sign_in(invitation)
 
-    def call(self, path: str, body: dict[str, str] | None = None) -> Any:
-        link = http.client.HTTPConnection(self.computer.address, self.port, PATIENCE)
-        try:
-            with on_host("router"):
-                link.connect()
-            link.request("POST" if body else "GET", f"/api/v1/{path}", body and json.dumps(body),
-                         {"Cookie": self.cookie, "Hearth-Page": "1",
-                          "Content-Type": "application/json"})
-            answer = link.getresponse()
-            text = answer.read()
-        except (OSError, http.client.HTTPException) as error:
-            raise AssertionError(f"port {self.port}: {error}") from error
-        finally:
-            link.close()
-        assert answer.status == 200, (self.port, path, text)
-        self.cookie = answer.getheader("set-cookie", self.cookie).split(";")[0]
-        return json.loads(text)
+    def send(self, *arguments: Any, **headers: str) -> Any:
+        self.host = f"{self.computer.address}:{self.port}"
+        status, head, text = super().send(*arguments, **headers)
+        if status == 200 and "set-cookie" in head:
+            self.cookie = head["set-cookie"].split(";")[0]
+        return status, head, text
 
     def findings(self) -> dict[str, str]:
-        return {each["check"]: each["detail"] for each in self.call("manage/health")["findings"]}
+        return {each["check"]: each["detail"] for each in self.get("manage/health")["findings"]}
 
 
 class Way:
@@ -109,7 +96,7 @@ class Way:
 
     title = user = ""
     has_unit = False
-    phone: Phone
+    phone: OwnersPhone
 
     def __init__(self, computer: Computer) -> None:
         self.computer, self.data = computer, f"/mnt/disk/{self.user}"
@@ -170,7 +157,7 @@ class Way:
             assert found, self.title
             return found[0]
 
-        self.phone = eventually(lambda: Phone(self.computer, invitation()))
+        self.phone = eventually(lambda: OwnersPhone(self.computer, invitation()))
 
     def pids(self) -> list[str]:
         return self.computer.run("sh", "-c", f"pgrep -U {self.user} -x hearth || true").split()
@@ -180,10 +167,10 @@ class Way:
 
     def assert_same(self) -> None:
         """The phone's login opens the same home at the same port, with the linked song."""
-        tracks = self.phone.call(f"homes/{self.phone.home}/items?view=tracks")["items"]
+        tracks = self.phone.get(f"{self.phone.home}/items?view=tracks")["items"]
         assert sorted(each["title"] for each in tracks) == ["Linked", "Plain"], (self.title, tracks)
-        assert self.phone.call(f"homes/{self.phone.home}/scan")["state"] == "idle", self.title
-        assert not self.phone.call(f"homes/{self.phone.home}/scan").get("skipped"), self.title
+        assert self.phone.get(f"{self.phone.home}/scan")["state"] == "idle", self.title
+        assert not self.phone.get(f"{self.phone.home}/scan").get("skipped"), self.title
 
 
 class Menu(Way):

@@ -14,7 +14,7 @@ import re
 import tempfile
 import unittest
 
-from access.model_household import PERSONS, Household
+from access.model_household import PERSONS, AccessModel
 from access.model_media import BALLAST
 from access.model_releases import FIRST_SIZE, HITS, SHORE
 from access.model_users import App, Guest, Screen
@@ -31,7 +31,7 @@ class AccessModelTest(unittest.TestCase):
         # Chance seldom brings apps, so each story ends with some whose person loses folders.
         ending = ("limit", "app_password", "limit", "move", "remove_person")
         ending += ("limit", "keep", "copy_folder", "revoke", "limit", "erase_person", "put_back")
-        self.run_seeds(Household, sweep(1, 4), STEPS, ending)
+        self.run_seeds(AccessModel, sweep(1, 4), STEPS, ending)
 
     def test_every_work_that_has_a_file_has_its_history_and_nobody_gets_more(self):
         self.run_seeds(ManagedHousehold, sweep(2, 4), STEPS + 3)  # Three steps set the scene.

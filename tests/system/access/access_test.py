@@ -6,28 +6,18 @@ import json
 import os
 import pathlib
 import shutil
-import socket
-import ssl
 import subprocess
 import tempfile
-import time
 import unittest
 import urllib.parse
 
+from access.streams import PAGE, PUBLIC, StreamTest, token_in
 from cluster import (MEDIA, PROGRAM, Cluster, EdgeCluster, free_port, https_connection,
                      in_background, media_files, padded_film, timed, wait_for)
 from people import AUTH, NOT_FOUND, OK, USAGE, Person, Waiting
 from suite import PATIENCE
 
 ALBUM = MEDIA / "Music/The Test Tones/First Light"
-PUBLIC = "https://attic.test"
-PAGE = {"Hearth-Page": "1", "Origin": PUBLIC}
-# A player reads at its own pace, and seldom once its buffer is full.
-PLAYER_PAUSE_S, PLAYER_STALL_S = 0.1, 2
-
-
-def token_in(url):
-    return url.rsplit("/", 1)[1]
 
 
 def rest(method, password, salt="c19b2d", **more):
@@ -35,27 +25,6 @@ def rest(method, password, salt="c19b2d", **more):
     token = hashlib.md5((password["password"] + salt).encode()).hexdigest()  # noqa: S324
     query = {"u": password["user"], "t": token, "s": salt, "v": "1.16.1", "c": "test", "f": "json"}
     return f"/rest/{method}?" + urllib.parse.urlencode({**query, **more})
-
-
-class StreamTest(unittest.TestCase):
-    def assert_cut(self, stream, end):
-        """A player gets at most 10 MB more of `stream` after `end()`. It reads at 2 MB/s, and the
-        last 2 MB very slowly, so that a busy home has the time to end the stream."""
-        # Left to itself, the kernel may let the player's own buffer grow to 32 MB.
-        with socket.socket(fileno=os.dup(stream.fileno())) as player:
-            player.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, 2 << 20)
-        self.assertEqual((stream.status, len(stream.read(1 << 20))), (200, 1 << 20))
-        end()
-        received = 0
-        with timed("access.stream_cut_s", 5):
-            try:
-                while piece := stream.read(200_000):
-                    received += len(piece)
-                    self.assertLessEqual(received, 10_000_000, "the stream goes on")
-                    time.sleep(PLAYER_PAUSE_S if received < 8_000_000 else PLAYER_STALL_S)
-            except (http.client.IncompleteRead, ConnectionError, ssl.SSLError):
-                return
-        self.assertGreater(stream.length, 0, "the whole film has arrived")
 
 
 class AccessTest(StreamTest):

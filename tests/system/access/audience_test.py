@@ -6,14 +6,12 @@ import itertools
 import json
 import pathlib
 import re
-import shutil
-import tempfile
 import unittest
 import urllib.parse
 
 from access.family_site import make_song
 from cluster import free_port, wait_for
-from servers.serve_test import Machine
+from harness import Site
 from suite import PATIENCE, sweep
 
 KINDS = {"local", "owner", "person", "guest", "screen", "link", "anybody"}
@@ -38,19 +36,11 @@ def last_part(url):
     return url.rsplit("/", 1)[1]
 
 
-class AudienceTest(unittest.TestCase):
+class AudienceTest(Site):
     """Ann has a home and a gateway, and shares the folder Kids with Bob."""
 
     @classmethod
-    def machine(cls, name):
-        machine = Machine(cls.work / name)
-        cls.addClassCleanup(machine.stop)
-        return machine
-
-    @classmethod
     def setUpClass(cls):
-        cls.work = pathlib.Path(tempfile.mkdtemp(prefix="hearth-audience-"))
-        cls.addClassCleanup(shutil.rmtree, cls.work, ignore_errors=True)
         make_song(cls.work / "media/Kids/Rhyme.mp3", 300)
         make_song(cls.work / "media/Private/Diary.mp3", 400)
         server, pc, laptop, bob = map(cls.machine, ("server", "pc", "laptop", "bob"))

@@ -8,7 +8,7 @@ import unittest
 import urllib.parse
 
 from access.link_model_disk import Disk, wav
-from home.backup_site import Home
+from home.backup_site import PublicHome
 
 WEDDING, ORIGINAL = "Wedding (2019).mkv", "Wedding (2019) original.mkv"
 FOX, BETTER_FOX = (f"Fox (2015) {{tmdb-7}} - {size}p.mkv" for size in (720, 1080))
@@ -17,16 +17,16 @@ FOX, BETTER_FOX = (f"Fox (2015) {{tmdb-7}} - {size}p.mkv" for size in (720, 1080
 class ChosenFilesTest(unittest.TestCase):
     def setUp(self):
         work = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory(prefix="hearth-")))
-        self.disk, self.pc = Disk(work), Home(work / "pc")
+        self.disk, self.pc = Disk(work), PublicHome(work / "pc")
         self.addCleanup(self.pc.stop)
         self.start()
 
     def start(self):
-        self.pc.up("--standalone", "--media", self.disk.root).scanned()
+        self.pc.up("--standalone", "--media", self.disk.root).settle()
 
     def items(self):
         """The owner's, by their content, after a scan."""
-        self.pc.rescan()
+        self.pc.rescan(gauge=False)  # Tiles pause after each download.
         return {
             self.disk.at.get((folder["title"], item.get("fileName"))): item
             for folder in self.pc.call("GET", "items")["items"]
@@ -92,7 +92,7 @@ class ChosenFilesTest(unittest.TestCase):
         self.assert_gives(withheld=[self.disk.write("Camera", "Scan.jpg")])
         checks = [self.listed(link)["check"] for link in self.links]
         later = self.disk.write("Camera", "Scan.jpg")
-        self.pc.rescan()
+        self.pc.rescan(gauge=False)  # Tiles pause after each download.
         for link, check in zip(self.links, checks, strict=True):
             self.pc.call("POST", f"links/{link['id']}/confirm", {"check": check}, 409)
             self.pc.call("POST", f"links/{link['id']}/confirm", {"check": "all"}, 400)

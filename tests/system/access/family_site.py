@@ -1,17 +1,14 @@
 """A standalone home in a LAN of its own, with phones, Subsonic apps and songs that tests make."""
 
 import json
-import shutil
 import subprocess
 import urllib.parse
 
-from cluster import wait_for
+from cluster import settle
 from ffmpeg_tools import make
-from home.lan_test import ORIGIN, Phone, PhonesTest
-from home.setup_test import LINK, Browser
-from outputs.friends_lan import LanTest
+from harness import LINK, Browser
+from outputs.friends_lan import ORIGIN, LanTest, lan_phone
 from people import holder_flags
-from servers.serve_test import Machine
 
 
 def ffmpeg(path, *arguments, **tags):
@@ -43,21 +40,10 @@ def titles(items):
 
 
 class FamilySite(LanTest):
-    @classmethod
-    def setUpClass(cls):
-        super().setUpClass()
-        PhonesTest.devices = cls.devices
-
     def setUp(self):
         self.pc = self.machine("pc")
         self.media = self.pc.folder / "media"
         self.media.mkdir()
-
-    def machine(self, name):
-        machine = Machine(self.work / f"{self._testMethodName[-20:]}-{name}")
-        self.addCleanup(shutil.rmtree, machine.folder)
-        self.addCleanup(machine.stop)
-        return machine
 
     def start(self):
         self.pc.stop()
@@ -72,15 +58,11 @@ class FamilySite(LanTest):
         return page.call(method, f"homes/{home}/{path}", status=status)
 
     def rescan(self):
-        def is_over():
-            scan = self.at_home("GET", "scan")
-            return scan["state"] == "idle" and scan["finished"] >= run
-
         run = self.at_home("POST", "rescan", 202)["run"]
-        wait_for("the scan", is_over, pause=0.1)
+        settle(lambda: self.at_home("GET", "scan"), gauge=self.pc.work_pending, run=run)
 
     def ask(self, *words):
-        return json.loads(self.pc.run(*words, "--json"))
+        return self.pc.ask(*words)
 
     def view(self, name):
         page = self.at_home("GET", f"views/{name}?limit=500")
@@ -94,7 +76,7 @@ class FamilySite(LanTest):
         return self.ask("playlist", "ls", playlist)["items"]
 
     def phone(self, *flags):
-        phone = Phone()
+        phone = lan_phone()
         phone.sign_in(self.ask("login", "invite", *holder_flags(self.ask, flags))["url"])
         return phone
 
@@ -105,6 +87,6 @@ class FamilySite(LanTest):
         def call(method, **parameters):
             query = urllib.parse.urlencode({"u": made["user"], "p": made["password"], "c": "test",
                                             "v": "1.16.1", "f": "json", **parameters}, doseq=True)
-            answer = Phone().send("GET", f"{ORIGIN}/rest/{method}?{query}")[2]
+            answer = lan_phone().send("GET", f"{ORIGIN}/rest/{method}?{query}")[2]
             return json.loads(answer)["subsonic-response"]
         return call

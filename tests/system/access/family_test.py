@@ -4,8 +4,8 @@ import json
 import unittest
 
 from access.family_site import FamilySite, make_song, titles
-from home.lan_test import Phone
-from servers.serve_test import CONFLICT, NOT_FOUND, USAGE
+from harness import CONFLICT, NOT_FOUND, USAGE
+from outputs.friends_lan import lan_phone
 
 
 def status(phone, method, path, body=None):
@@ -89,15 +89,15 @@ class FamilyTest(FamilySite):
         self.assertEqual([person["name"] for person in self.ask("person", "ls")], ["Ben"])
 
     def test_revoking_a_login_offers_to_end_what_it_created(self):
-        stolen, own, second = self.phone(), self.phone(), Phone()
+        stolen, own, second = self.phone(), self.phone(), lan_phone()
         second.sign_in(stolen.call("POST", f"{stolen.home}/logins/invitations")["url"])
         link = second.call("POST", f"{second.home}/links", {"item": self.ids()["Loud"]})
         login = stolen.call("GET", "session")["login"]["id"]
         said = self.pc.run("login", "revoke", login)
         self.assertIn('the link "Loud"', said)
-        self.assertEqual(Phone().send("GET", link["mediaUrl"])[0], 200)
+        self.assertEqual(lan_phone().send("GET", link["mediaUrl"])[0], 200)
         self.pc.run(*said.split("`")[1].split()[1:])
-        self.assertEqual(Phone().send("GET", link["mediaUrl"])[0], 404)
+        self.assertEqual(lan_phone().send("GET", link["mediaUrl"])[0], 404)
         self.assertEqual([status(phone, "GET", "items") for phone in (stolen, second, own)],
                          [401, 401, 200])
 

@@ -8,9 +8,8 @@ import unittest
 
 from access.family_site import FamilySite, make_song, titles
 from cluster import PROGRAM, wait_for
-from home.lan_test import Phone
-from home.setup_test import LINK, Browser
-from servers.serve_test import CONFLICT, NOT_FOUND, USAGE
+from harness import CONFLICT, LINK, NOT_FOUND, USAGE, Browser
+from outputs.friends_lan import lan_phone
 from suite import PATIENCE
 
 # The commands and the routes that make a login or an app password. CODE is that of a new browser.
@@ -34,13 +33,14 @@ class HoldersTest(FamilySite):
     def sign_ins(self):
         """Yields each way to sign in, as a command's words, and as a route with its body."""
         for words, path, body in SIGN_INS:
-            first, second = (Phone().call("POST", "session/requests", {"name": "Tablet"})["code"]
-                             for _ in range(2))
+            first, second = (
+                lan_phone().call("POST", "session/requests", {"name": "Tablet"})["code"]
+                for _ in range(2))
             yield ([first if word == "CODE" else word for word in words], path,
                    {key: second if value == "CODE" else value for key, value in body.items()})
 
     def tv_code(self):
-        return json.loads(Phone().send("POST", "/tv")[2])["code"]
+        return json.loads(lan_phone().send("POST", "/tv")[2])["code"]
 
     def add_ben(self):
         self.pc.run("person", "add", "Ben", "--folder", "Kids")
@@ -150,10 +150,10 @@ class HoldersTest(FamilySite):
 
         wait_for("the question", has_asked)
         self.assertEqual((stolen.send("GET", f"/api/v1/{stolen.home}/items")[0],
-                          Phone().send("GET", link["mediaUrl"])[0]), (401, 200))
+                          lan_phone().send("GET", link["mediaUrl"])[0]), (401, 200))
         os.write(keyboard, b"y\n")
         self.assertEqual(command.wait(PATIENCE), 0)
-        self.assertEqual(Phone().send("GET", link["mediaUrl"])[0], 404)
+        self.assertEqual(lan_phone().send("GET", link["mediaUrl"])[0], 404)
 
 
 if __name__ == "__main__":

@@ -5,12 +5,11 @@ import re
 import urllib.parse
 
 from access.family_site import make_song
-from access.link_place_test import make_trip
 from access.model_users import App, TvApp, User
+from access.placed_media import make_trip
 from cluster import free_port, wait_for
-from home.https_site import plain_request
+from harness import Machine, plain_request
 from outputs import upnp
-from servers.serve_test import Machine
 
 HOST = "attic.test"
 SONGS = ["Kids/Rhyme.mp3", "Kids/.drafts/Sketch.mp3", "Kids/Old/Ignored.mp3", "Private/Diary.mp3"]
@@ -95,7 +94,7 @@ class Dlna:
                        if each.text("class").startswith(kind)})
 
 
-class Site:
+class FamilyInterfaces:
     """Ann owns the home and a gateway. Ben is limited to the folder Kids, and so is DLNA."""
 
     def __init__(self, work, add_cleanup):

@@ -12,12 +12,12 @@ import tempfile
 import unittest
 import urllib.parse
 
-from access.interfaces_site import Commands, Site
-from access.link_place_test import tells_place, urls_in
+from access.interfaces_site import Commands, FamilyInterfaces
 from access.model_users import Guest
+from access.placed_media import tells_place, urls_in
+from harness import Machine
 from outputs import upnp
 from releases.api_promises import METHODS, resolved
-from servers.serve_test import Machine
 
 NODES = pathlib.Path(__file__).parents[3] / "nodes/home"
 OWNER, CHILD = {"owner": True}, {"person": "Ben"}
@@ -110,7 +110,7 @@ class InterfacesTest(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
         work = pathlib.Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
-        cls.site = site = Site(work, cls.addClassCleanup)
+        cls.site = site = FamilyInterfaces(work, cls.addClassCleanup)
         rhyme = site.ids["Rhyme"]
         for name in ("Kept back", "Shown"):
             playlist = site.api.call("~/playlists", "POST", {"name": name, "items": [rhyme]})

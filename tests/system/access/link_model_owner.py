@@ -4,7 +4,7 @@ import dataclasses
 import random
 
 from access.link_model_disk import FAMILIES, PRIVATE, Disk, ending, family_of
-from home.backup_site import Home
+from home.backup_site import PublicHome
 
 LINKS_MAX = 5
 
@@ -35,7 +35,7 @@ class Owner:
 
     def __init__(self, work, seed, disk=None):
         self.work, self.chance, self.disk = work, random.Random(seed), disk or Disk(work)
-        self.pc, self.links, self.clock, self.backup = Home(work / "pc"), [], 0, None
+        self.pc, self.links, self.clock, self.backup = PublicHome(work / "pc"), [], 0, None
         self.items, self.touched, self.former_places = {}, [], {}
         for folder, families in FAMILIES.items():
             for family in families:
@@ -44,7 +44,7 @@ class Owner:
         self.opening = [self.link_album, self.link_file, self.link_album]
 
     def start(self):
-        self.pc.up("--standalone", "--media", self.disk.root).scanned()
+        self.pc.up("--standalone", "--media", self.disk.root).settle()
 
     # The record.
 
@@ -317,7 +317,7 @@ class Owner:
 
     def unplug(self):
         self.disk.root.rename(self.work / "Unplugged")
-        self.pc.rescan()
+        self.pc.rescan(gauge=False)  # Tiles pause after each download.
         (self.work / "Unplugged").rename(self.disk.root)
         return "unplug the drive for a scan"
 
@@ -355,7 +355,7 @@ class Owner:
         told = self.opening.pop(0)() if self.opening else None
         while not told:
             told = self.chance.choices(list(self.STEPS), self.STEPS.values())[0](self)
-        self.pc.rescan()
+        self.pc.rescan(gauge=False)  # Tiles pause after each download.
         self.note_scan()
         for link in self.links:
             # A stand-in leaves the owner's own album when the deleted file returns.

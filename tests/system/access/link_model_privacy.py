@@ -5,7 +5,7 @@ import struct
 
 from access.link_model_disk import FOLDERS, SECONDS, Content, Disk, ending, wav
 from access.link_model_owner import Owner
-from access.link_place_test import LATITUDE, PLACE, SUBTITLES, XMP
+from access.placed_media import LATITUDE, PLACE, SUBTITLES, XMP
 from ffmpeg_tools import make
 
 CLIPS = (".MOV", ".MP4", ".mov")
@@ -104,7 +104,7 @@ class PrivateOwner(Owner):
     def link_memo(self):
         """A recording without tags has no better copy."""
         memo = self.disk.write("Shore", "Memo.wav")
-        self.pc.rescan()
+        self.pc.rescan(gauge=False)  # Tiles pause after each download.
         self.note_scan()
         return self.share("file", self.items[memo]["id"], [memo])
 

@@ -17,7 +17,7 @@ import zipfile
 from access.link_model_disk import family_of
 from access.link_model_owner import Owner
 from access.link_model_privacy import PrivateOwner, size_of
-from access.link_place_test import streamed, tells_place, unzipped, urls_in
+from access.placed_media import streamed, tells_place, unzipped, urls_in
 from suite import sweep
 
 STEPS = 30

@@ -1,55 +1,13 @@
 """A link, a share or a limit shows the item for which it was made, or nothing."""
 
 import json
-import re
 import shutil
 import unittest
 
 from access.family_site import ffmpeg, make_song
+from access.lost_access_site import AccessSite, make_picture
 from cluster import wait_for
-from home.backup_site import HomeTest, amid_rows, flip_text
-
-
-def make_picture(path, colour):
-    return ffmpeg(path, "-f", "lavfi", "-i", f"color={colour}:s=64x64", "-frames:v", 1)
-
-
-class AccessSite(HomeTest):
-    def start(self):
-        self.pc.up("--standalone", "--media", self.music).scanned()
-        return self.pc
-
-    def rescan(self):
-        self.pc.rescan()
-
-    def sign_in(self, name):
-        token = self.pc.ask("login", "invite", "--person", name)["url"].rsplit("/", 1)[1]
-        head = self.pc.at_public("/api/v1/session", body={"invitation": token})[1]
-        return re.search(r"=(\w+);", head["set-cookie"])[1]
-
-    def limit_ben(self, folder):
-        self.rescan()
-        self.pc.ask("person", "add", "Ben", "--folder", folder)
-        return self.sign_in("Ben")
-
-    def tracks_of(self, cookie):
-        page = self.pc.at_public(f"/api/v1/{self.pc.base}/views/tracks", cookie)[2]
-        return sorted(track["title"] for track in json.loads(page)["items"])
-
-    def link(self, what):
-        self.rescan()
-        return self.pc.ask("link", "create", what, "--originals")
-
-    def shows(self, link):
-        """Whether the link works after a scan. The list of links and the doctor must agree."""
-        self.rescan()
-        works = self.pc.at_public("/api/v1/shared/" + link["url"].rsplit("/", 1)[1])[0] == 200
-        listed, = (each for each in self.pc.ask("link", "ls") if each["id"] == link["id"])
-        self.assertEqual(listed.get("lost", False), not works)
-        self.assertEqual(link["id"] in self.pc.finding("access"), not works)
-        if "mediaUrl" in link:
-            self.assertEqual(self.pc.at_public(link["mediaUrl"])[0] == 200, works)
-        return works
+from home.backup_site import amid_rows, flip_text
 
 
 class LinksTest(AccessSite):
@@ -247,7 +205,7 @@ class RestoreTest(AccessSite):
 
     def test_a_restore_names_the_share_that_has_lost_its_folder(self):
         joining = self.joining()
-        pc = self.pc.up(*joining, "--name", "Attic", "--media", self.music).scanned()
+        pc = self.pc.up(*joining, "--name", "Attic", "--media", self.music).settle()
         backup = pc.back_up()
         make_song(self.music / "Kids/song.mp3", 300)
         self.rescan()
@@ -264,7 +222,7 @@ class RestoreTest(AccessSite):
         (self.work / "binned").rename(self.music / "Kids")
         pc.stop()
         self.assertIn(lost, pc.operate("backup", "restore", backup))
-        self.assertIn(lost, pc.up().scanned().finding("access"))
+        self.assertIn(lost, pc.up().settle().finding("access"))
 
     def test_a_repair_without_a_backup_moves_no_limit_and_keeps_links_to_files(self):
         for number in range(60):  # So many that the catalogue has blocks of its own.

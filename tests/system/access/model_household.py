@@ -9,8 +9,8 @@ import urllib.parse
 from access.model_media import BALLAST, BALLAST_FILES, FILE_NAMES, FOLDER_NAMES, Media
 from access.model_users import App, Friend, Guest, Screen, TvApp, User
 from cluster import free_port, wait_for
-from home.backup_site import Home, amid_rows, flip
-from servers.serve_test import Machine
+from harness import Machine
+from home.backup_site import PublicHome, amid_rows, flip
 
 PERSONS = ("Ben", "Mira")
 PUBLIC = {"Host": "music.example", "Hearth-Page": "1"}
@@ -34,18 +34,18 @@ class Stored:
     limits: dict = dataclasses.field(default_factory=dict)  # The roots of each person.
     lists: dict = dataclasses.field(default_factory=dict)  # Songs by (person, name of the list).
     marks: dict = dataclasses.field(default_factory=dict)  # By (person, work).
-    erasures: int = 0  # How many of `Household.erased` it has seen.
+    erasures: int = 0  # How many of `AccessModel.erased` it has seen.
 
     def copy(self):
         return Stored(*map(copy.copy, vars(self).values()))
 
 
-class Household:
+class AccessModel:
     """A home, its server and a friend's gateway. A step returns what it did, or None."""
 
     def __init__(self, work, seed):
         self.work, self.chance, self.media = work, random.Random(seed), Media(work)
-        self.pc = Home(work / "pc")
+        self.pc = PublicHome(work / "pc")
         self.server, self.laptop = Machine(work / "server"), Machine(work / "bob")
         self.now, self.shares, self.backups = Stored(), set(), []
         self.users, self.friend, self.touched, self.share_folders = [], None, [], {}
@@ -70,7 +70,7 @@ class Household:
             machine.stop()
 
     def start(self, *flags):
-        page = self.pc.up(*flags).scanned().page
+        page = self.pc.up(*flags).settle().page
         self.owner = User(
             "the owner",
             Grant("owner", "", (self.media.root,)),

@@ -7,7 +7,7 @@ import urllib.parse
 
 from access.model_media import BALLAST
 from cluster import in_background, wait_for
-from home.https_site import plain_request
+from harness import plain_request
 from suite import PATIENCE
 
 

@@ -3,7 +3,7 @@
 import collections
 import dataclasses
 
-from access.model_household import PERSONS, Household
+from access.model_household import PERSONS, AccessModel
 from access.model_releases import HITS, NAMESAKES, SHAPES, SHORE, WORKS, Release, content, names
 
 
@@ -22,7 +22,7 @@ class Marks:
         return cls("favouriteAt" in item, *numbers)
 
 
-class ManagedHousehold(Household):
+class ManagedHousehold(AccessModel):
     """Each work has a folder on each of two shelves. A person is given one shelf, or both."""
 
     def __init__(self, work, seed):
@@ -325,11 +325,11 @@ class ManagedHousehold(Household):
         retag: 2,
         mark_one: 3,
         link: 2,
-        Household.limit: 2,
-        Household.back_up: 1,
-        Household.restart: 2,
-        Household.restore: 2,
-        Household.repair: 0.5,
+        AccessModel.limit: 2,
+        AccessModel.back_up: 1,
+        AccessModel.restart: 2,
+        AccessModel.restore: 2,
+        AccessModel.repair: 0.5,
     }
 
     def step(self):

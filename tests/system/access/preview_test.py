@@ -5,10 +5,10 @@ import pathlib
 import unittest
 import urllib.request
 
-from access.share_place_test import ShareSite
+from access.share_site import ShareSite
 from cluster import wait_for
 from home.backup_site import HomeTest
-from library.catalogue.heif_test import colour_of, red_photo
+from library.catalogue.heif_bytes import colour_of, red_photo
 from suite import PATIENCE
 
 SIZES = (128, 320)
@@ -22,7 +22,7 @@ def write_photo(path: pathlib.Path, work: pathlib.Path, preview: tuple[int, int]
 class LinkPreviewTest(HomeTest):
     def start(self, preview: tuple[int, int]) -> dict:
         write_photo(self.music / "Trip/Bay.heic", self.work, preview)
-        self.pc.up("--standalone", "--media", self.music).scanned()
+        self.pc.up("--standalone", "--media", self.music).settle()
         return self.pc.view("photos")[0]
 
     def own_colour(self, photo: dict, size: int) -> str:

@@ -7,8 +7,7 @@ import tempfile
 import unittest
 
 from cluster import ALBUM, PROGRAM, free_port
-from home.setup_test import LINK, Browser
-from servers.serve_test import Machine
+from harness import LINK, Browser, Machine
 
 
 class PrintedSecretsTest(unittest.TestCase):

@@ -11,7 +11,7 @@ from suite import long_only
 
 class RefusalTest(HomeTest):
     def start(self):
-        pc = self.pc.up("--standalone", "--media", self.music).scanned()
+        pc = self.pc.up("--standalone", "--media", self.music).settle()
         self.tracks = [track["id"] for track in pc.view("tracks")]
         self.app = pc.call("POST", "app-passwords", {"name": "App"}, 201)
         return pc

@@ -8,7 +8,7 @@ import sys
 import unittest
 
 from access.link_model_disk import wav
-from access.lost_access_test import AccessSite, make_picture
+from access.lost_access_site import AccessSite, make_picture
 
 CAN_MOUNT = "HEARTH_OWN_MOUNTS" in os.environ
 

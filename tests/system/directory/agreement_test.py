@@ -1,14 +1,12 @@
 """Three servers of `hearth serve`, whose flags and files differ in what belongs to the service."""
 
 import json
-import pathlib
 import shutil
-import tempfile
 import unittest
 
 from cluster import FILMS, wait_for
-from edge.edge_test import ALERT, client_hello, first_answer
-from servers.serve_test import DEGRADED, OK, Machine
+from edge.edge_cluster import ALERT, client_hello, first_answer
+from harness import DEGRADED, OK, Site
 from suite import long_only
 
 HOSTS = ("127.0.0.11", "127.0.0.12", "127.0.0.13")
@@ -18,17 +16,10 @@ EDGE_PORT = 21443
 NO_CA = "https://127.0.0.1:1/dir"
 
 
-class AgreementTest(unittest.TestCase):
+class AgreementTest(Site):
     def setUp(self):
-        self.work = pathlib.Path(tempfile.mkdtemp(prefix="hearth-"))
-        self.addCleanup(shutil.rmtree, self.work, ignore_errors=True)
         self.servers = [self.machine(host) for host in HOSTS]
         self.invitation = None
-
-    def machine(self, name):
-        machine = Machine(self.work / name)
-        self.addCleanup(machine.stop)
-        return machine
 
     def start(self, *flags):
         for index, (host, server) in enumerate(zip(HOSTS, self.servers, strict=True)):

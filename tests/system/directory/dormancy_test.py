@@ -1,72 +1,59 @@
 """Homes that nobody uses leave their directory, and still let the right people in."""
 
 import json
-import pathlib
 import subprocess
-import tempfile
 import unittest
 
 from clocks import Clocks
 from cluster import ALBUM, free_port, timed, wait_for
-from home.https_site import plain_request
-from servers.serve_test import Machine
+from harness import Household, Phone, Site
 
 HOST = "music.example.org"
 UNUSED_AFTER_S = 60
 ANY_PORTS = ("--admin", "127.0.0.1:0", "--http", "127.0.0.1:0")
 
 
-class Household:
-    """A home behind a proxy, and a phone whose login stems from the household's gateway."""
+class ProxiedHousehold(Household):
+    """Its home is behind a proxy, and its phone has a login that stems from the gateway."""
 
-    def __init__(self, test, name, invitation):
-        self.port = free_port()
-        self.home, self.gateway = test.machine(name), test.machine(f"{name}-gateway")
-        self.home.start("home", *ANY_PORTS, "--join", invitation, "--account", name, "--media",
-                        ALBUM, "--public-url", f"https://{HOST}", "--public-listen",
-                        f"127.0.0.1:{self.port}", until="node.ready")
-        code = self.gateway.start("gateway", *ANY_PORTS, "--join", invitation,
-                                  until=r"code +(\S+)")[1]
-        self.home.run("pair", code, "--yes")
-        self.gateway.said("node.ready")
+    def join(self):
+        port = free_port()
+        super().join("--public-url", f"https://{HOST}", "--public-listen", f"127.0.0.1:{port}")
         self.gateway_id = json.loads(self.gateway.operate("node", "status", "--json"))["id"]
         link = wait_for("an invitation", lambda: self.gateway.attempt(
             "login", "invite", "--json").stdout, pause=0.5)
-        self.headers = {"Host": HOST, "Hearth-Page": "1", "Origin": f"https://{HOST}",
-                        "Content-Type": "application/json"}
-        wish = {"invitation": json.loads(link)["url"].rsplit("/", 1)[1], "name": "Phone"}
-        status, head, text = plain_request(self.port, "/api/v1/session", self.headers, "POST",
-                                           json.dumps(wish))
-        assert status == 200, text
-        self.headers["Cookie"] = head["set-cookie"].split(";")[0]
+        self.phone = Phone(f"http://127.0.0.1:{port}",
+                           headers={"Host": HOST, "Origin": f"https://{HOST}"})
+        self.phone.sign_in(json.loads(link)["url"], "Phone")
+        return self
 
     def phone_status(self):
-        return plain_request(self.port, "/api/v1/homes", self.headers)[0]
+        return self.phone.send("GET", "/api/v1/homes")[0]
 
     def connections(self):
         listed = subprocess.check_output(["ss", "-Htnp", "state", "established"], text=True)
         return listed.count(f"pid={self.home.process.pid},")
 
 
-class DormancyTest(unittest.TestCase):
+class DormancyTest(Site):
     """The households were used and have become dormant. No two tests wake the same one."""
 
     @classmethod
-    def machine(cls, name):
-        machine = Machine(cls.work / name)
-        machine.environment.update(cls.clocks.environment)
-        cls.addClassCleanup(machine.stop)
-        return machine
+    def joined(cls, account, invitation):
+        household = ProxiedHousehold(cls.work / account, invitation, ALBUM)
+        household.environment.update(cls.clocks.environment)
+        cls.addClassCleanup(household.stop)
+        return household.join()
 
     @classmethod
     def setUpClass(cls):
-        cls.work = pathlib.Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
         cls.clocks = Clocks(cls.work)
         cls.server = cls.machine("server")
+        cls.server.environment.update(cls.clocks.environment)
         invitation = cls.server.start("serve", "--public", f"127.0.0.1:{free_port()}",
                                       until=r"hearth://\S+").group()
         cls.ann, cls.ben, cls.cay, cls.dee = households = [
-            Household(cls, name, invitation) for name in ("ann", "ben", "cay", "dee")]
+            cls.joined(name, invitation) for name in ("ann", "ben", "cay", "dee")]
         for each in households:
             assert each.phone_status() == 200
             each.gateway.stop()
@@ -92,10 +79,10 @@ class DormancyTest(unittest.TestCase):
         cay = self.cay
         self.assertEqual(cay.connections(), 1)
         # This command does not talk to the home, which by itself would call after most of an hour.
-        cay.home.run("device", "rename", cay.gateway_id, "Laptop")
+        cay.manage("device", "rename", cay.gateway_id, "Laptop")
         with timed("dormancy.wake_s", 5):
             wait_for("the home's call to the directory", lambda: cay.connections() == 2, pause=0.2)
-        cay.home.run("device", "revoke", cay.gateway_id)
+        cay.manage("device", "revoke", cay.gateway_id)
         with timed("dormancy.refusal_s", 10):
             wait_for("the phone's refusal", lambda: cay.phone_status() == 401, pause=0.5)
 

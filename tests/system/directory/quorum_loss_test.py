@@ -6,7 +6,8 @@ import subprocess
 import unittest
 
 from cluster import PROGRAM, wait_for
-from directory.founding_test import CONFLICT, OK, USAGE, Site
+from directory.founding_site import FoundedCluster
+from harness import CONFLICT, OK, USAGE
 from suite import PATIENCE
 
 UNREACHABLE, TRY_AGAIN = 6, 75
@@ -16,7 +17,7 @@ CLUSTER = "quorum-loss"
 class QuorumLossTest(unittest.TestCase):
 
     def setUp(self):
-        self.site = Site()
+        self.site = FoundedCluster()
         self.addCleanup(self.site.close)
         self.site.run("cluster", "init", CLUSTER, "--out", self.site.root)
         self.directories = [self.site.node("directory", f"directory-{region}", region)

@@ -2,28 +2,24 @@
 
 import contextlib
 import http.client
-import pathlib
 import subprocess
-import tempfile
 import unittest
 
 from clocks import Clocks
 from cluster import FILMS, free_port, wait_for
-from servers.serve_test import Machine
+from harness import Site
 from suite import PATIENCE
 
 DOMAIN = "homes.example"
 
 
-class ShortAddressTest(unittest.TestCase):
+class ShortAddressTest(Site):
     def machine(self, name):
-        machine = Machine(self.work / name)
+        machine = super().machine(name)
         machine.environment.update(self.clocks.environment)
-        self.addCleanup(machine.stop)
         return machine
 
     def setUp(self):
-        self.work = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
         self.clocks = Clocks(self.work)
         self.server, self.home = self.machine("server"), self.machine("ann")
         self.port = free_port()

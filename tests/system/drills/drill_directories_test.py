@@ -4,7 +4,7 @@ import json
 import unittest
 
 from cluster import FILMS, Cluster, measured, wait_for
-from drills.drill_test import NONE_MISSED, LiveTest, drill_text
+from drills.drill_site import NONE_MISSED, LiveTest, drill_text
 from suite import PATIENCE, long_only, sweep
 
 

@@ -10,8 +10,9 @@ import tomllib
 import unittest
 
 from cluster import PROGRAM, measured
-from drills.drill_test import NONE_MISSED, RUN_PATIENCE
-from servers.serve_test import USAGE, ServeSite
+from drills.drill_site import NONE_MISSED, RUN_PATIENCE
+from harness import USAGE
+from servers.serve_site import ServeSite
 from suite import long_only
 
 DOMAIN = "homes.localhost"
@@ -68,7 +69,7 @@ class InitTest(ServeSite):
 
     def test_the_written_drills_have_the_clusters_servers_and_run(self):
         servers = self.three_servers()
-        _, gateway = self.household()
+        _, gateway = self.home_and_laptop()
         self.assertIn("--observe", self.server.run("drill", "init", "--output", "drills"))
         listed = {each["host"]: each for each in self.read("inventory.toml")["server"]}
         self.assertEqual({host: each["roles"] for host, each in listed.items()},
@@ -98,7 +99,7 @@ class InitTest(ServeSite):
     @long_only
     def test_a_recovery_by_hand_is_measured_and_its_planned_time_is_not_told_as_fact(self):
         servers = self.three_servers()
-        _, gateway = self.household()
+        _, gateway = self.home_and_laptop()
         self.server.run("drill", "init", "--output", "drills")
 
         def lose_and_recover():

@@ -12,7 +12,7 @@ import time
 import unittest
 
 from cluster import PROGRAM, measured, wait_for
-from drills.drill_test import NONE_MISSED, RUN_PATIENCE, LiveTest
+from drills.drill_site import NONE_MISSED, RUN_PATIENCE, LiveTest
 from suite import PATIENCE
 
 COMMAND = """

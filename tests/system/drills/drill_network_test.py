@@ -6,7 +6,7 @@ import subprocess
 import unittest
 
 from cluster import FILMS, Cluster, alive, measured, wait_for
-from drills.drill_test import NONE_MISSED, LiveTest, commands_of_the_page, drill_text
+from drills.drill_site import NONE_MISSED, LiveTest, commands_of_the_page, drill_text
 from suite import long_only
 
 

@@ -8,7 +8,7 @@ import time
 import unittest
 
 from cluster import ALBUM, measured
-from drills.drill_test import LiveTest
+from drills.drill_site import LiveTest
 from suite import PATIENCE, long_only
 
 FAULT_AT = 2

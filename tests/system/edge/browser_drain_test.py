@@ -6,9 +6,9 @@ import subprocess
 import unittest
 
 from cluster import https_connection, in_background, padded_film, wait_for
-from edge import edge_test
-from servers import fleet_test
-from servers.serve_test import Machine
+from edge.edge_cluster import EdgeTest, start_ca
+from harness import Machine
+from servers.fleet_site import LINGER_S, FleetCase
 from suite import PATIENCE, long_only
 
 FILM_MIB = 32  # More than all buffers on the way hold.
@@ -60,7 +60,7 @@ def has_ended(link):
     return link.sock is None
 
 
-class SuperPeerTest(edge_test.EdgeTest):
+class SuperPeerTest(EdgeTest):
     film_mib = FILM_MIB
 
     def download(self, version):
@@ -112,7 +112,7 @@ class SuperPeerTest(edge_test.EdgeTest):
 
 
 @long_only  # An edge lingers for 15 s.
-class EdgeSigtermTest(fleet_test.FleetCase):
+class EdgeSigtermTest(FleetCase):
     def machine(self, name):
         machine = Machine(self.site.work / name)
         self.addCleanup(machine.stop)
@@ -124,7 +124,7 @@ class EdgeSigtermTest(fleet_test.FleetCase):
             status = json.loads(home.attempt("https", "status", "--json").stdout)
             return status["state"] == "ready" and status["url"]
 
-        root, acme = edge_test.start_ca(self.machine("ca"), port)
+        root, acme = start_ca(self.machine("ca"), port)
         home = self.machine("home")
         home.start("home", "--join", self.site.root / "invitation", "--account", "ann", "--media",
                    media, "--admin", "127.0.0.1:0", "--https", *acme, until="node.ready")
@@ -158,7 +158,7 @@ class EdgeSigtermTest(fleet_test.FleetCase):
         download = Download(self, edge, browser, "--http2", url)
         member.process.terminate()
         download.trickle_until("the idle connection's end", lambda: has_ended(idle))
-        lingered = self.clocks.now() + fleet_test.LINGER_S
+        lingered = self.clocks.now() + LINGER_S
         download.trickle_until("an idle edge's time", lambda: self.clocks.now() > lingered)
         self.assertTrue(download.finish() == film.read_bytes())
         self.assertEqual(member.process.wait(PATIENCE), 0)

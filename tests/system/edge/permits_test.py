@@ -3,15 +3,13 @@
 import contextlib
 import json
 import os
-import pathlib
 import pty
 import shutil
 import subprocess
-import tempfile
 import unittest
 
 from cluster import FILMS, PROGRAM, EdgeCluster, free_port, wait_for
-from servers.serve_test import DEGRADED, NOT_FOUND, OK, UNREACHABLE, USAGE, Machine
+from harness import DEGRADED, NOT_FOUND, OK, UNREACHABLE, USAGE, Machine, Site
 from suite import PATIENCE
 
 
@@ -42,11 +40,10 @@ class Edge(Machine):
         return json.loads(status.stdout)["healthy"]
 
 
-class RetiredSignerTest(unittest.TestCase):
+class RetiredSignerTest(Site):
     """Of two servers, the first has permitted the edges and is to be retired."""
 
     def setUp(self):
-        self.work = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory(prefix="hearth-")))
         self.first, self.second = self.machine("first"), self.machine("second")
         invitation = self.first.start("serve", "--public", "127.0.0.1:21000", "--domain",
                                       "homes.example.net", "--edge-listen",
@@ -58,11 +55,6 @@ class RetiredSignerTest(unittest.TestCase):
         self.assertEqual(self.admitted.returncode, OK, self.admitted.stderr)
         self.retire = ("cluster", "retire", "127.0.0.1:21000", "--yes", "--root",
                        self.first.data / "root-1.key", "--data", self.second.data)
-
-    def machine(self, name, kind=Machine):
-        machine = kind(self.work / name)
-        self.addCleanup(machine.stop)
-        return machine
 
     def edge(self, name):
         edge = self.machine(name, Edge)

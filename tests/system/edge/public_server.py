@@ -8,13 +8,12 @@ import re
 import ssl
 import subprocess
 import sys
-import tempfile
 import unittest
 import urllib.parse
 
 from cluster import wait_for
+from harness import Site
 from home.https_site import make_certificate
-from servers.serve_test import Machine
 from suite import PATIENCE
 
 DOMAIN = "homes.hearth.test"
@@ -45,9 +44,8 @@ def fetch(url: str, root: pathlib.Path | None = None) -> tuple[str, bytes] | Non
 
 
 @unittest.skipUnless("HEARTH_OWN_MOUNTS" in os.environ, "it needs namespaces of its own")
-class PublicServerTest(unittest.TestCase):
+class PublicServerTest(Site):
     def setUp(self) -> None:
-        self.work = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory(prefix="hearth-")))
         subprocess.run(["ip", "link", "set", "lo", "up"], check=True)
         (self.work / "resolv.conf").write_text("nameserver 127.0.0.1\n")
         self.mount("--bind", self.work / "resolv.conf", "/etc/resolv.conf")
@@ -62,11 +60,6 @@ class PublicServerTest(unittest.TestCase):
     def mount(self, *words: str | pathlib.Path) -> None:
         subprocess.run(["mount", *words], check=True)
         self.addCleanup(subprocess.run, ["umount", "--lazy", words[-1]], check=True)
-
-    def machine(self, name: str) -> Machine:
-        machine = Machine(self.work / name)
-        self.addCleanup(machine.stop)
-        return machine
 
     def spawn(self, *command: str | pathlib.Path) -> subprocess.Popen[bytes]:
         quick = {**os.environ, "PEBBLE_VA_NOSLEEP": "1", "PEBBLE_WFE_NONCEREJECT": "0"}

@@ -7,7 +7,8 @@ import time
 
 from cluster import wait_for
 from edge.public_server import DOMAIN, PublicServerTest, fetch, run_in_own_network
-from home.https_site import make_certificate, plain_request
+from harness import plain_request
+from home.https_site import make_certificate
 
 
 class SiteCertificateTest(PublicServerTest):

@@ -6,27 +6,16 @@ import json
 import os
 import pathlib
 import signal
-import subprocess
 import tempfile
 import unittest
 import urllib.parse
 
 from cluster import FILMS, EdgeCluster, https_connection, wait_for
+from edge.site_keys import make_key, output_of
 from suite import PATIENCE
 
 USAGE, NOT_FOUND, CONFLICT = 2, 3, 4
 THUMBPRINT = "t" * 43
-
-
-def output_of(*command, **more):
-    done = subprocess.run([*map(str, command)], capture_output=True, text=True, check=False, **more)
-    assert done.returncode == 0, f"{command}: {done.stdout}{done.stderr}"
-    return done.stdout
-
-
-def make_key(keyring, name):
-    output_of("gpg", "--homedir", keyring, "--batch", "--passphrase", "", "--quick-generate-key",
-              name, "ed25519", "sign", "never")
 
 
 class SiteTest(unittest.TestCase):

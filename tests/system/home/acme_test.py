@@ -18,7 +18,8 @@ import urllib.parse
 import urllib.request
 
 from cluster import Cluster, EdgeCluster, alive, free_port, wait_for
-from home.https_site import Home, Http2Client, make_certificate, plain_request, tls_socket
+from harness import plain_request
+from home.https_site import Http2Client, HttpsHome, make_certificate, tls_socket
 from suite import PATIENCE, long_only
 
 PAGE = {"Hearth-Page": "1"}
@@ -56,9 +57,10 @@ class NoEdgeTest(unittest.TestCase):
         media = self.enterContext(tempfile.TemporaryDirectory())
         cluster = Cluster([media], regions="eu", options=["--drills"])
         self.addCleanup(cluster.close)
-        home = Home(cluster.work, cluster.data / "home", *take_over_home(cluster.start(), media))
+        home = HttpsHome(cluster.work, cluster.data / "home",
+                         *take_over_home(cluster.start(), media))
         self.addCleanup(home.stop)
-        home.start("--https", "--acme-directory", f"https://127.0.0.1:{free_port()}/dir")
+        home.up("--https", "--acme-directory", f"https://127.0.0.1:{free_port()}/dir")
         self.assertNotIn("url", home.wait_until("failing", "runs no edge"))
         self.assertFalse((home.data / "https/lego").exists())
 
@@ -79,13 +81,13 @@ class AcmeTest(unittest.TestCase):
         self.work = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
         self.api_certificate, self.api_key = make_certificate(self.work / "api")
         self.ca_port = free_port()
-        self.home = Home(self.work, self.cluster.data / "home", *self.arguments,
-                         "--acme-ca", self.api_certificate)
+        self.home = HttpsHome(self.work, self.cluster.data / "home", *self.arguments,
+                              "--acme-ca", self.api_certificate)
         self.addCleanup(self.home.stop)
         shutil.rmtree(self.home.data / "https", ignore_errors=True)
 
     def start_home(self, *flags):
-        return self.home.start("--acme-directory", f"https://127.0.0.1:{self.ca_port}/dir", *flags)
+        return self.home.up("--acme-directory", f"https://127.0.0.1:{self.ca_port}/dir", *flags)
 
     def spawn(self, *command):
         process = subprocess.Popen(command, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL,
@@ -248,7 +250,7 @@ class AcmeTest(unittest.TestCase):
         second = (f'[[authority]]\ndirectory = "https://127.0.0.1:{self.ca_port}/dir"\n'
                   f'eab_kid = "kid-1"\neab_key = "{BINDING_KEY}"\n')
         self.publish_policy(first + second, 2)
-        self.home.start("--https").wait_until("ready")
+        self.home.up("--https").wait_until("ready")
         self.assertEqual(refusing.requests, 1)
         before = self.connect(root).socket.getpeercert()
 
@@ -263,7 +265,7 @@ class AcmeTest(unittest.TestCase):
         soon = datetime.datetime.now(datetime.UTC) + datetime.timedelta(seconds=2)
         self.publish_policy(
             f'renew_before = {soon:%Y-%m-%dT%H:%M:%SZ}\nrenew_within = "0s"\n{second}', 1)
-        self.assertEqual(self.home.start("--https").status()["state"], "ready")
+        self.assertEqual(self.home.up("--https").status()["state"], "ready")
         wait_for("the operator's renewal", lambda: issued() == 1)
         self.assertNotIn(BINDING_KEY, self.home.log() + self.cluster.log())
 

@@ -2,19 +2,14 @@
 
 import http.client
 import json
-import pathlib
 import re
 import shutil
 import struct
-import tempfile
-import unittest
 import urllib.parse
 import zlib
 
-from cluster import MEDIA, free_port, wait_for
-from home.https_site import plain_request
-from home.setup_test import LINK, Browser
-from servers.serve_test import Machine
+from cluster import MEDIA, free_port
+from harness import Home, Site, plain_request
 from suite import PATIENCE
 
 ALBUM = MEDIA / "Music/The Test Tones/First Light"
@@ -81,53 +76,22 @@ def write_entries(file, entries, version=1):
     file.write_bytes(data)
 
 
-class Home(Machine):
-    """A PC whose home has a public address on the loopback."""
+class PublicHome(Home):
+    """A home with a public address on the loopback, and ways to fill it and to look into it."""
 
     def __init__(self, folder):
-        super().__init__(folder)
-        self.data = folder / "data"
         self.public = free_port()
-        self.flags = ["--admin", "127.0.0.1:0", "--http", f"127.0.0.1:{free_port()}", "--https",
-                      "--public-url", "https://music.example",
-                      "--public-listen", f"127.0.0.1:{self.public}"]
-
-    def up(self, *flags):
-        self.stop()
-        self.page = Browser(self.start("home", *self.flags, *flags, until=LINK)[1])
-        self.base = "homes/" + self.page.get("homes")["homes"][0]["id"]
-        return self
-
-    def scanned(self):
-        self.said("scan.finished")
-        wait_for("the scan", lambda: self.page.get(f"{self.base}/scan")["state"] == "idle")
-        return self
-
-    def rescan(self):
-        def is_over():
-            scan = self.call("GET", "scan")
-            return scan["state"] == "idle" and scan["finished"] >= run
-
-        run = self.call("POST", "rescan", status=202)["run"]
-        wait_for("the scan", is_over)
+        super().__init__(folder, "--https", "--public-url", "https://music.example",
+                         "--public-listen", f"127.0.0.1:{self.public}")
 
     def try_up(self):
         """None if the home starts and scans, else what it said."""
         try:
-            self.up().scanned()
+            self.up().settle()
         except (AssertionError, OSError, http.client.HTTPException):
             assert self.process.wait(timeout=PATIENCE) > 0, self.log()
             return self.log().splitlines()[-1]
         return None
-
-    def log(self):
-        return (self.folder / "log").read_text()
-
-    def call(self, method, path, body=None, status=200):
-        return self.page.call(method, f"{self.base}/{path}", body, status)
-
-    def view(self, name):
-        return self.call("GET", f"views/{name}?limit=500")["items"]
 
     def add_playlist(self, name, status=201):
         tracks = [track["id"] for track in self.view("tracks")[:2]]
@@ -141,8 +105,8 @@ class Home(Machine):
                 for name, items in {**lists, "favourites": self.view("favourites")}.items()}
 
     def ask(self, *words):
-        return json.loads(self.run(*words, "--to", f"http://{self.page.host}", "--token-file",
-                                   self.data / "token", "--json"))
+        """Names the API, because this computer may also run commands as a device of the account."""
+        return super().ask(*words, "--to", self.page.origin, "--token-file", self.data / "token")
 
     def at_public(self, url, cookie="", body=None):
         parts = urllib.parse.urlsplit(url)
@@ -191,35 +155,21 @@ class Home(Machine):
         return next((f"{each['detail']}: {each['remedy']}" for each in report["steps"]
                      if each["step"] == step), "")
 
-    def admin(self, path):
-        port = int((self.data / "admin").read_text().split(":")[1])
-        return plain_request(port, path)[2].decode()
 
-
-class HomeTest(unittest.TestCase):
-    maxDiff = None
+class HomeTest(Site):
+    home_type = PublicHome
 
     def setUp(self):
-        self.work = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory(prefix="hearth-")))
         self.music = shutil.copytree(ALBUM, self.work / "Music")
         self.pc = self.home("pc")
 
-    def home(self, name):
-        home = Home(self.work / name)
-        self.addCleanup(home.stop)
-        return home
-
     def joining(self):
         """Starts a server, and returns the flags that make a home its member."""
-        self.server = Machine(self.work / "server")
-        self.addCleanup(self.server.stop)
-        invitation = self.server.start("serve", "--public", "localhost:21000",
-                                       until=r"hearth://\S+")[0]
-        return "--join", invitation, "--account", "ann"
+        return "--join", self.serve(), "--account", "ann"
 
     def live(self, *flags):
         """Leaves a running home that has changed, and revoked access, since `self.backup`."""
-        pc = self.pc.up(*(flags or ["--standalone"]), "--media", self.music).scanned()
+        pc = self.pc.up(*(flags or ["--standalone"]), "--media", self.music).settle()
         pc.said("backup.made")
         pc.add_playlist("Early")
         pc.ask("library", "favourite", pc.view("tracks")[-1]["id"])

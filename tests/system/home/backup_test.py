@@ -9,8 +9,8 @@ import subprocess
 import unittest
 
 from cluster import PROGRAM, wait_for
+from harness import CONFLICT, NOT_FOUND
 from home.backup_site import FILE, HomeTest, contents, flip, read_entries, write_entries
-from servers.serve_test import CONFLICT, NOT_FOUND
 from suite import sweep
 
 GOLDEN = pathlib.Path(__file__).parents[2] / "golden/backup/v1.hearth-backup"
@@ -36,7 +36,7 @@ class DailyTest(HomeTest):
         self.assertEqual(first.stat().st_mode & 0o777, 0o600)
         wait_for("the metric",
                  lambda: re.search(r"hearth_backup_timestamp_seconds [1-9]", pc.admin("/metrics")))
-        pc.up().scanned().stop()
+        pc.up().settle().stop()
         self.assertNotIn("backup.", pc.log())
 
         old = [age(first, days) for days in range(2, 10)]
@@ -76,11 +76,11 @@ class DailyTest(HomeTest):
         self.assertEqual(list(disk.iterdir()), [])
 
         (self.work / "unplugged").replace(disk)
-        self.assertEqual(pc.up().scanned().finding("backup"), "")
+        self.assertEqual(pc.up().settle().finding("backup"), "")
         pc.up("--backup-folder", pc.data / "backups").said("backup.made")
         self.assertEqual(len(list((pc.data / "backups").iterdir())), 1)
 
-        pc.up("--backup-folder", disk).scanned().stop()
+        pc.up("--backup-folder", disk).settle().stop()
         disk.rename(self.work / "unplugged")
         self.assertIn("connect its disk", pc.operate("backup", "restore", code=NOT_FOUND))
 
@@ -104,18 +104,18 @@ class RestoreTest(HomeTest):
         shutil.rmtree(self.music)
         new, careless = self.home("new"), self.home("careless")
         self.assertIn("ended: 6", new.operate("backup", "restore", self.backup, "--media", moved))
-        self.assert_has(new.up().scanned(), self.early, kept=0)
+        self.assert_has(new.up().settle(), self.early, kept=0)
         self.assertEqual((new.base, new.finding("original")), (pc.base, ""))
         self.assertNotEqual((new.data / "token").read_text(), (pc.data / "token").read_text())
 
         said = careless.operate("backup", "restore", self.backup.parent, "--keep-access")
         self.assertRegex(said, f"(?s)kept: 6.*works again.*{self.music} is not here")
-        self.assert_has(careless.up("--media", moved).scanned(), self.early, kept=3, revoked=3)
+        self.assert_has(careless.up("--media", moved).settle(), self.early, kept=3, revoked=3)
 
         # The first PC has not heard of what was revoked elsewhere.
         careless.revoke(self.kept)
         self.assertIn("has no logins", pc.operate("backup", "restore", careless.back_up()))
-        self.assert_has(pc.up().scanned(), self.early, kept=0)
+        self.assert_has(pc.up().settle(), self.early, kept=0)
 
     def test_a_joined_home_moves_and_waits_for_its_server(self):
         pc = self.live(*self.joining(), "--token-file", self.pc.data / "token",
@@ -130,13 +130,13 @@ class RestoreTest(HomeTest):
         said = pc.operate("backup", "restore", backup, "--media", moved)
         self.assertRegex(said, "(?s)heard from its server.*backup folder is not here")
         self.assertIn(str(pc.data / "token"), (pc.data / "joined.toml").read_text())
-        self.assert_has(pc.up().scanned(), self.early, kept=0)
+        self.assert_has(pc.up().settle(), self.early, kept=0)
         wait_for("its manager", lambda: "Early" in pc.attempt("playlist", "ls").stdout, pause=0.5)
 
     def test_what_is_refused_changes_nothing(self):
         pc = self.live()
         pc.stop()
-        other = self.home("other").up("--standalone", "--media", self.music).scanned()
+        other = self.home("other").up("--standalone", "--media", self.music).settle()
         foreign = other.back_up()
         whole, entries, bad = self.backup.read_bytes(), read_entries(self.backup), self.work / "bad"
         before = contents(pc.data)
@@ -189,7 +189,7 @@ class RestoreTest(HomeTest):
     def test_a_backup_of_the_first_format_is_restored(self):
         said = self.pc.operate("backup", "restore", GOLDEN, "--media", self.music)
         self.assertIn("ended: 6", said)
-        self.assertEqual(self.pc.up().scanned().personal(),
+        self.assertEqual(self.pc.up().settle().personal(),
                          {"Early": ["Dawn", "Noon <live>"], "favourites": ["Sunrise & Dew"]})
 
 

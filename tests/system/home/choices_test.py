@@ -13,7 +13,7 @@ DAMAGED = {"lan": b"aut", "dlna": b"on lo", "media_roots": b"/", "backup_folder"
 
 class ChoicesTest(HomeTest):
     def start_with(self, files):
-        pc = self.pc.up("--standalone", "--media", self.music).scanned()
+        pc = self.pc.up("--standalone", "--media", self.music).settle()
         pc.stop()
         for name, content in files.items():
             (pc.data / name).parent.mkdir(exist_ok=True)

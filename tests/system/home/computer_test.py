@@ -15,10 +15,9 @@ import unittest.mock
 import urllib.request
 
 from clocks import Clocks
-from cluster import MEDIA, PROGRAM, timed, wait_for
+from cluster import MEDIA, PROGRAM, settle, timed, wait_for
 from ffmpeg_tools import make
-from home.setup_test import LINK, Browser
-from servers.serve_test import Machine
+from harness import LINK, Browser, Machine
 from suite import PATIENCE
 
 NOT_FOUND = 3
@@ -129,9 +128,9 @@ class ComputerTest(unittest.TestCase):
         page.headers = {}
         for host in (page.host, "127.0.0.1:24378"):
             page.host = host
-            self.assertEqual(page.send("GET", "/manual/")[1], "the manual")
+            self.assertEqual(page.send("GET", "/manual/")[2], b"the manual")
             for path in ("../private.txt", "%2e%2e/private.txt", f"{manual.parent}/private.txt"):
-                self.assertIn(page.send("GET", f"/manual/{path}")[0].status, (400, 404), path)
+                self.assertIn(page.send("GET", f"/manual/{path}")[0], (400, 404), path)
 
     def test_the_lock_is_a_weak_one_where_systemd_has_those(self):
         inhibit = self.work / "systemd-inhibit"
@@ -158,7 +157,7 @@ class ComputerTest(unittest.TestCase):
         self.pc.environment.update(clocks.environment)
         page = self.start()
         home = page.get("homes")["homes"][0]["id"]
-        wait_for("the walk", lambda: page.get(f"homes/{home}/scan")["state"] == "idle")
+        settle(lambda: page.get(f"homes/{home}/scan"), gauge=self.pc.work_pending)
         calls = self.work / "calls"
         with subprocess.Popen(["strace", "-fy", "-o", calls, "-p", str(self.pc.process.pid), "-e",
                                "trace=%file,%stat,getdents64,write,pwrite64,fsync,fdatasync"],

@@ -13,8 +13,8 @@ import shutil
 import unittest
 
 from cluster import wait_for
+from harness import NOT_FOUND
 from home.backup_site import HomeTest, amid_rows, contents, flip, flip_text
-from servers.serve_test import NOT_FOUND
 from suite import long_only, sweep
 
 COMMAND = r"run `hearth (backup restore[^`]*)`"
@@ -35,7 +35,7 @@ class DamageTest(HomeTest):
 
     def settled(self, *flags):
         """A stopped home with all of its data in tables."""
-        self.live(*flags).up().scanned().stop()
+        self.live(*flags).up().settle().stop()
         return self.pc
 
     def test_a_damaged_catalogue_is_rebuilt_with_or_without_a_backup(self):
@@ -43,7 +43,7 @@ class DamageTest(HomeTest):
         for words in ("the catalogue is that of the backup", "a scan rebuilds"):
             flip_text(pc.data, b" copy.mp3", amid_rows)
             self.assertIn("start the home", pc.finding("data"))
-            self.assert_has(pc.up().scanned(), self.late, kept=3)
+            self.assert_has(pc.up().settle(), self.late, kept=3)
             pc.said(f"log.repaired.*{words}")
             self.assertEqual(len(pc.view("tracks")), 63)
             pc.stop()
@@ -57,7 +57,7 @@ class DamageTest(HomeTest):
             count = len(pc.view("tracks"))
             (self.work / name).rename(self.music / name)
             wait_for("the scan", lambda more=count: len(pc.view("tracks")) == more + 63)
-        pc.up().scanned().stop()
+        pc.up().settle().stop()
         # A start reads the rows of the catalogue, but not its records.
         flip_text(pc.data, b"Second/30 copy.mp3", bytes.index)
         return pc
@@ -130,7 +130,7 @@ class DamageTest(HomeTest):
         seed = int(os.environ.get("HEARTH_SEED", "1"))
         pc = self.live(*self.joining())
         pc.ask("https", "on")
-        pc.up().scanned().add_playlist("Last")
+        pc.up().settle().add_playlist("Last")
         self.late = pc.personal()
         pc.stop()
         shutil.rmtree(pc.data / "mark")  # Each round starts from a copy, which is not the subject.
@@ -165,7 +165,7 @@ class DamageTest(HomeTest):
             self.assertIsNone(pc.try_up())
         if file.name in ("media_folders", "joined.toml") and not pc.view("tracks"):
             pc.said("folder_missing")
-            pc.up("--media", self.music).scanned()
+            pc.up("--media", self.music).settle()
         if "run `hearth https on`" in pc.admin("/readyz"):
             pc.ask("https", "on")
         found = pc.personal()

@@ -1,45 +1,13 @@
 """A home whose data folder is lost comes back in the first run, and where its backups may go."""
 
-import http.client
-import json
-import pathlib
 import re
 import shlex
 import shutil
 import unittest
 
-from cluster import wait_for
+from harness import CONFLICT, USAGE
 from home.backup_site import HomeTest
-from home.setup_test import Browser
-from servers.serve_test import CONFLICT, USAGE
-
-
-class LostHomeTest(HomeTest):
-    def lose(self, *flags):
-        """Leaves only `self.backup`, on the disk `usb`."""
-        pc = self.live(*flags)
-        pc.stop()
-        self.lost, self.usb = pc.base, pc.folder / "usb"
-        (self.usb / "home-1").mkdir(parents=True)
-        self.backup = pathlib.Path(shutil.copy(self.backup, self.usb / "home-1"))
-        shutil.rmtree(pc.data)
-        return pc.up("--standalone")
-
-    def restore(self, path):
-        """Follows the answer's link, as the app does, and returns the outcome."""
-        pc = self.pc
-        link = pc.page.call("POST", "manage/restore", {"path": str(path)}, 202)["loginUrl"]
-
-        def outcome():
-            try:
-                pc.page = Browser(f"http://{pc.page.host}{link}")
-                answer, text = pc.page.send("GET", "/api/v1/manage/restore")
-            except (OSError, http.client.HTTPException):  # The home restarts.
-                return None
-            return answer.status == 200 and '"working"' not in text and json.loads(text)
-        shown = wait_for("the restore", outcome)
-        pc.base = "homes/" + pc.page.get("homes")["homes"][0]["id"]
-        return shown
+from home.lost_home_site import LostHomeTest
 
 
 class FirstRunTest(LostHomeTest):
@@ -53,11 +21,11 @@ class FirstRunTest(LostHomeTest):
         for _ in ("now", "after a restart"):
             setup = pc.page.get("setup")
             self.assertEqual((setup["firstRun"], setup["folders"]), (False, [str(self.music)]))
-            self.assert_has(pc.scanned(), self.early, kept=0)
+            self.assert_has(pc.settle(), self.early, kept=0)
             pc.up()
 
     def test_a_member_comes_back_with_its_server_and_its_settings(self):
-        pc = self.pc.up(*self.joining(), "--media", self.music).scanned()
+        pc = self.pc.up(*self.joining(), "--media", self.music).settle()
         pc.page.call("PUT", "setup/settings", {"followSymlinks": True})
         pc.stop()
         backup = shutil.copy(pc.back_up(), self.work)
@@ -72,7 +40,7 @@ class FirstRunTest(LostHomeTest):
         pc = self.lose()
         pc.stop()
         self.assertNotIn("has moved", pc.operate("backup", "restore", self.usb))
-        self.assert_has(pc.up().scanned(), self.early, kept=0)
+        self.assert_has(pc.up().settle(), self.early, kept=0)
 
     def test_a_home_that_has_stored_something_stays(self):
         pc = self.lose()
@@ -89,7 +57,7 @@ class FirstRunTest(LostHomeTest):
         pc.stop()
         pc.data.rename(self.work / "aside")
         pc.run(*shlex.split(re.search("`hearth (.*)`", refusal)[1]))
-        self.assert_has(pc.up().scanned(), self.early, kept=0)
+        self.assert_has(pc.up().settle(), self.early, kept=0)
 
 
 class BackupPlaceTest(HomeTest):
@@ -109,7 +77,7 @@ class BackupPlaceTest(HomeTest):
 
     def test_one_that_was_chosen_in_them_keeps_getting_backups(self):
         disk = self.music / "backups"
-        pc = self.pc.up("--standalone", "--media", self.music).scanned()
+        pc = self.pc.up("--standalone", "--media", self.music).settle()
         pc.stop()
         own = disk / f"home-{pc.base.removeprefix('homes/')[:16]}"
         own.mkdir(parents=True)

@@ -9,7 +9,7 @@ import sys
 import unittest
 
 from cluster import wait_for
-from home.revocations_test import FamilyTest
+from home.revocations_site import FamilyTest
 from suite import long_only
 
 
@@ -31,7 +31,7 @@ class FullDiskTest(FamilyTest):
 
     def status_of(self, method, path, body):
         with contextlib.suppress(OSError, http.client.HTTPException):  # The home restarts.
-            return self.pc.page.send(method, f"/api/v1/{self.pc.base}/{path}", body)[0].status
+            return self.pc.page.send(method, f"/api/v1/{self.pc.base}/{path}", body)[0]
         return None
 
     def wait_for_queue(self, status):
@@ -96,7 +96,7 @@ class FullDiskTest(FamilyTest):
         self.assert_taken_away(pc.up())
         (self.disk / "filler").unlink()
         self.wait_for_queue(200)
-        self.assert_taken_away(pc.up().scanned())
+        self.assert_taken_away(pc.up().settle())
 
     def test_a_write_that_fails_restarts_the_home_on_its_ports(self):
         # The disk is too small for RocksDB to reserve space for its write-ahead log.

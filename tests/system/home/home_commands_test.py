@@ -9,7 +9,7 @@ import unittest
 
 from access.family_site import make_song
 from cluster import wait_for
-from servers.serve_test import NOT_FOUND, UNREACHABLE, Machine
+from harness import NOT_FOUND, UNREACHABLE, Machine
 from suite import sweep
 
 # These run a process, act for an account with a device's keys, or need nothing that runs.

@@ -1,17 +1,14 @@
 """A home that serves HTTPS, certificates for it, and an HTTP/2 client that obeys no rules."""
 
 import contextlib
-import http.client
-import json
-import os
 import pathlib
-import re
 import socket
 import ssl
 import struct
 import subprocess
 
-from cluster import PROGRAM, free_port, wait_for
+from cluster import PROGRAM, wait_for
+from harness import Home, plain_request
 from suite import PATIENCE
 
 DATA, HEADERS, RST_STREAM, SETTINGS, PING, GOAWAY, WINDOW_UPDATE = 0, 1, 3, 4, 6, 7, 8
@@ -29,64 +26,35 @@ def make_certificate(stem, name="localhost"):
     return certificate, key
 
 
-def plain_request(port, path, headers=None, method="GET", body=None):
-    connection = http.client.HTTPConnection("127.0.0.1", port, timeout=PATIENCE)
-    try:
-        connection.request(method, path, body, headers or {})
-        answer = connection.getresponse()
-        return answer.status, answer.headers, answer.read()
-    finally:
-        connection.close()
+class HttpsHome(Home):
+    """Runs on the data folder `data` as a service does, without a terminal. It must always end
+    with the exit code 0, and its log covers all its starts."""
 
+    def __init__(self, work, data, *flags):
+        super().__init__(work / "pc", *flags)
+        self.data, self.earlier_log = data, ""
 
-class Home:
-    """`hearth home` on the data folder `data`, with a page and an admin port of its own."""
-
-    def __init__(self, work, data, *arguments):
-        self.data = data
-        self.log_file = work / "home.log"
-        self.port, self.admin_port = free_port(), free_port()
-        self.command = [PROGRAM, "home", "--data", data, "--http", f"127.0.0.1:{self.port}",
-                        "--admin", f"127.0.0.1:{self.admin_port}", *arguments]
-        self.environment = {**os.environ, "XDG_RUNTIME_DIR": str(work / "run"),
-                            "XDG_CONFIG_HOME": str(work / "config")}
-        self.process = None
-
-    def start(self, *more):
-        def answers():
-            if self.process.poll() is not None:
-                raise AssertionError(f"the home ended: {self.log()[-2000:]}")
-            try:
-                return self.status() and plain_request(self.admin_port, "/healthz")
-            except OSError:
-                return None
-
-        with open(self.log_file, "ab") as log:
-            self.process = subprocess.Popen([*self.command, *more], stdout=log, stderr=log,
-                                            env=self.environment)
-        wait_for("the home's API", answers)
+    def up(self, *flags):
+        self.stop()
+        self.earlier_log = self.log() if self.process else ""
+        self.launch("home", *self.flags, *flags, terminal=False)
+        self.open_page_by_token()
+        wait_for("the admin port", self.has_admin_port)
         return self
 
+    def has_admin_port(self):
+        with contextlib.suppress(OSError):
+            return plain_request(self.admin_port, "/healthz")
+        return None
+
     def stop(self):
-        if self.process and self.process.poll() is None:
-            self.process.terminate()
-            if self.process.wait(PATIENCE) != 0:
-                raise AssertionError(f"exit code {self.process.returncode}: {self.log()[-2000:]}")
+        self.stop_cleanly()
 
     def log(self):
-        return self.log_file.read_text()
-
-    def api(self, path, method="GET", body=None):
-        token = (self.data / "token").read_text().strip()
-        headers = {"Authorization": f"Bearer {token}", "Content-Type": "application/json"}
-        status, _, text = plain_request(self.port, "/api/v1" + path, headers, method,
-                                        body and json.dumps(body))
-        if status >= 300:
-            raise AssertionError(f"{method} {path}: {status} {text[:300]}")
-        return json.loads(text or "{}")
+        return self.earlier_log + super().log()
 
     def status(self):
-        return self.api("/https")
+        return self.page.get("https")
 
     def wait_until(self, state, problem=""):
         def reached():
@@ -99,20 +67,11 @@ class Home:
             raise AssertionError(f"{late}: {self.status()}") from None
 
     def https_command(self, *words):
-        return self.run("https", *words)
+        return self.attempt(*self.addressed("https", *words)[1:])
 
     def addressed(self, *words):
         return [PROGRAM, *words, "--to", f"http://127.0.0.1:{self.port}",
                 "--token-file", self.data / "token"]
-
-    def run(self, *words):
-        return subprocess.run(self.addressed(*words), env=self.environment,
-                              capture_output=True, text=True, timeout=PATIENCE, check=False)
-
-    def metric(self, name):
-        """The sum of the samples whose name and labels begin with `name`."""
-        text = plain_request(self.admin_port, "/metrics")[2].decode()
-        return sum(map(float, re.findall(rf"^{re.escape(name)}\S* (\S+)$", text, re.MULTILINE)))
 
 
 def tls_socket(port, ca, name="localhost", protocol="http/1.1", source="127.0.0.1"):

@@ -15,8 +15,8 @@ import time
 import unittest
 
 from cluster import free_port, padded_film, resident_bytes, sha256, timed, wait_for
-from home.https_site import (PING, RST_STREAM, Home, Http2Client, make_certificate, plain_request,
-                             tls_socket)
+from harness import plain_request
+from home.https_site import PING, RST_STREAM, Http2Client, HttpsHome, make_certificate, tls_socket
 from suite import PATIENCE, sweep
 
 FILM_MIB = 24
@@ -50,19 +50,18 @@ class OwnCertificateTest(unittest.TestCase):
         cls.port = free_port()
         cls.authority = f"localhost:{cls.port}"
         cls.url = "https://" + cls.authority
-        cls.home = Home(cls.work, cls.work / "data", "--standalone", "--media", cls.work / "media",
-                        "--public-url", f"LocalHost:{cls.port}/", "--public-listen",
-                        f"127.0.0.1:{cls.port}", "--tls-certificate", cls.ca, "--tls-key", key)
+        cls.home = HttpsHome(
+            cls.work, cls.work / "data", "--standalone", "--media", cls.work / "media",
+            "--public-url", f"LocalHost:{cls.port}/", "--public-listen", f"127.0.0.1:{cls.port}",
+            "--tls-certificate", cls.ca, "--tls-key", key)
         cls.addClassCleanup(cls.home.stop)
-        cls.home.start()
-        cls.base = "/homes/" + cls.home.api("/homes")["homes"][0]["id"]
-        search = cls.base + "/search?q=colours"
-        cls.item = wait_for("the film", lambda: cls.home.api(search)["items"])[0]["id"]
+        cls.home.up()
+        cls.item = cls.home.settle().call("GET", "search?q=colours")["items"][0]["id"]
         cls.film_path = cls.new_link()[1]
 
     @classmethod
     def new_link(cls):
-        link = cls.home.api(cls.base + "/links", "POST", {"item": cls.item})
+        link = cls.home.call("POST", "links", {"item": cls.item}, 201)
         return link["id"], link["mediaUrl"].removeprefix(cls.url)
 
     def curl(self, path, *arguments):
@@ -105,7 +104,7 @@ class OwnCertificateTest(unittest.TestCase):
         self.assertIn(b"speaks HTTPS", plain_request(self.port, "/")[2])
 
     def test_a_login_over_http2_survives_cookie_crumbs(self):
-        secret = self.home.api(self.base + "/logins/invitations", "POST")["url"].rsplit("/", 1)[1]
+        secret = self.home.call("POST", "logins/invitations", status=201)["url"].rsplit("/", 1)[1]
         head = self.curl("/api/v1/session", "-i", "-H", "Hearth-Page: 1", "--json",
                          json.dumps({"invitation": secret, "name": "curl"})).decode()
         cookie = re.search(r"set-cookie: ([^;]+)", head)[1]
@@ -150,7 +149,7 @@ class OwnCertificateTest(unittest.TestCase):
         client = self.http2(stream_window=1000)
         revoked, kept = client.get(path), client.get(self.film_path)
         client.read_until(lambda: client.bodies[revoked] and client.bodies[kept])
-        self.home.api(f"{self.base}/links/{link}", "DELETE")
+        self.home.call("DELETE", f"links/{link}", status=204)
         self.assertTrue(client.read_until(lambda: revoked in client.ends))
         self.assertNotEqual(client.ends[revoked], "complete")
         client.fetch("/api/v1/session", PAGE)
@@ -166,7 +165,7 @@ class OwnCertificateTest(unittest.TestCase):
         client = self.http2()
         stream = client.get(path)
         client.read_until(lambda: client.bodies[stream])
-        self.home.api(f"{self.base}/links/{link}", "DELETE")
+        self.home.call("DELETE", f"links/{link}", status=204)
         with timed("https.revoked_reader_reset_s", 10):
             wait_for("the reset",
                      lambda: client.socket.getsockopt(socket.SOL_SOCKET, socket.SO_ERROR))
@@ -244,8 +243,8 @@ class OwnersSetupTest(unittest.TestCase):
     def setUp(self):
         self.work = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
         (self.work / "media").mkdir()
-        self.home = Home(self.work, self.work / "data", "--standalone", "--media",
-                         self.work / "media")
+        self.home = HttpsHome(self.work, self.work / "data", "--standalone", "--media",
+                              self.work / "media")
         self.addCleanup(self.home.stop)
         self.port = free_port()
         self.public = ["--public-url", f"https://localhost:{self.port}",
@@ -257,7 +256,7 @@ class OwnersSetupTest(unittest.TestCase):
         both = self.work / "both.pem"
         pasted = (first.read_text().strip() + first_key.read_text()).replace("\n", " \r\n  ")
         both.write_bytes(pasted.encode("utf-16"))
-        self.home.start(*self.public, "--tls-certificate", both)
+        self.home.up(*self.public, "--tls-certificate", both)
         client = Http2Client(tls_socket(self.port, first, protocol="h2"), f"localhost:{self.port}")
         self.addCleanup(client.close)
         both.write_text(second.read_text() + first_key.read_text())
@@ -269,7 +268,7 @@ class OwnersSetupTest(unittest.TestCase):
         self.assertIn(b"signedIn", client.fetch("/api/v1/session", PAGE))
 
     def test_a_proxy_gets_plain_http_and_off_survives_a_restart(self):
-        self.home.start("--public-url", "music.example", "--public-listen", str(self.port))
+        self.home.up("--public-url", "music.example", "--public-listen", str(self.port))
         self.assertEqual(self.home.status(), {"enabled": True, "mode": "own", "state": "ready",
                                               "url": "https://music.example"})
         for host, status in (("music.example", 200), (f"127.0.0.1:{self.port}", 200),
@@ -277,7 +276,7 @@ class OwnersSetupTest(unittest.TestCase):
             self.assertEqual(plain_request(self.port, "/", {"Host": host})[0], status)
         self.assertIn("HTTPS is off", self.home.https_command("off").stdout)
         self.home.stop()
-        self.home.start("--public-url", "music.example", "--public-listen", str(self.port))
+        self.home.up("--public-url", "music.example", "--public-listen", str(self.port))
         with self.assertRaises(ConnectionRefusedError):
             plain_request(self.port, "/")
         turned_on = json.loads(self.home.https_command("on", "--json").stdout)
@@ -285,7 +284,7 @@ class OwnersSetupTest(unittest.TestCase):
         self.assertEqual(plain_request(self.port, "/", {"Host": "music.example"})[0], 200)
 
     def test_a_standalone_home_is_off_and_says_why_it_has_no_edge(self):
-        self.home.start("--acme-directory", f"https://127.0.0.1:{self.port}/dir")
+        self.home.up("--acme-directory", f"https://127.0.0.1:{self.port}/dir")
         self.assertEqual(self.home.status(), {"enabled": False, "mode": "edge", "state": "off"})
         self.assertFalse((self.home.data / "https").exists())
         turned_on = self.home.https_command("on")
@@ -294,7 +293,7 @@ class OwnersSetupTest(unittest.TestCase):
         self.assertEqual(self.home.https_command("status").returncode, 7)
         self.home.stop()
         (self.home.data / "https/state.json").write_text("{")
-        self.home.start(*self.public).wait_until("off", "state.json")
+        self.home.up(*self.public).wait_until("off", "state.json")
 
     def test_mistakes_name_their_remedy(self):
         certificate, key = make_certificate(self.work / "own")
@@ -311,8 +310,7 @@ class OwnersSetupTest(unittest.TestCase):
                 ("range like", *self.public, "--trusted-proxy", "nginx"),
                 ("home.public_listen", *self.public[:3], f"127.0.0.1:{self.home.port}")):
             with self.subTest(remedy):
-                run = subprocess.run([*self.home.command, *flags], env=self.home.environment,
-                                     capture_output=True, text=True, timeout=PATIENCE, check=False)
+                run = self.home.attempt("home", *self.home.flags, *flags, "--data", self.home.data)
                 self.assertIn(run.returncode, (1, 2, 4))
                 self.assertIn(remedy, run.stderr)
 

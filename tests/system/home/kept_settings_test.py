@@ -10,8 +10,7 @@ import unittest
 from typing import Any
 
 from cluster import ALBUM, MEDIA, wait_for
-from home.setup_test import LINK, Browser
-from servers.serve_test import Machine
+from harness import LINK, Browser, Machine
 
 URL, PROXY = "https://music.example.org", ("127.0.0.1", 24376)
 

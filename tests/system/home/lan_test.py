@@ -1,6 +1,5 @@
 """Phones and other computers in the home's own network: --lan, and a first run from elsewhere."""
 
-import http.client
 import json
 import re
 import shutil
@@ -10,64 +9,18 @@ import unittest
 import urllib.parse
 
 from cluster import MEDIA, wait_for
-from home.https_site import plain_request
-from home.setup_test import LINK, Browser
-from outputs.friends_lan import LAPTOP, LanTest, ip
-from servers.serve_test import USAGE, Machine
+from harness import LINK, USAGE, Browser, plain_request
+from outputs.friends_lan import LAPTOP, ORIGIN, PORT, LanTest, ip, lan_phone
 from suite import PATIENCE
 
-PORT = 24378
-ORIGIN = f"http://{LAPTOP}:{PORT}"
 PUBLIC_PORT = 21443
 ELSEWHERE = "192.168.9.9"
 PUBLIC_CALLER = "198.51.100.7"
 INVITATION = r"/#/signin/(\w+)"
 
 
-class Phone:
-    """A browser among the LAN's devices."""
-
-    def __init__(self, source=""):
-        self.source, self.cookie = source, ""
-
-    def send(self, method, url, body=None, **headers):
-        parts = urllib.parse.urlsplit(url)
-        connection = http.client.HTTPConnection(LAPTOP, parts.port or PORT, PATIENCE,
-                                                (self.source, 0))
-        try:
-            with PhonesTest.as_device():
-                connection.connect()
-            connection.request(
-                method, f"{parts.path}?{parts.query}", body and json.dumps(body),
-                {"Cookie": self.cookie, "Hearth-Page": "1", "Content-Type": "application/json",
-                 **headers})
-            answer = connection.getresponse()
-            return answer.status, answer.headers, answer.read()
-        finally:
-            connection.close()
-
-    def call(self, method, path, body=None):
-        status, _, text = self.send(method, f"/api/v1/{path}", body)
-        assert status < 300, (path, status, text)
-        return json.loads(text)
-
-    def sign_in(self, url):
-        status, head, text = self.send("POST", "/api/v1/session",
-                                       {"invitation": re.search(INVITATION, url)[1]})
-        assert status == 200, text
-        self.cookie = head["set-cookie"].split(";")[0]
-        self.home = "homes/" + self.call("GET", "homes")["homes"][0]["id"]
-        return head
-
-    def track(self):
-        return wait_for("the scan",
-                        lambda: self.call("GET", f"{self.home}/items?view=tracks")["items"])[0]
-
-
-class RemoteBrowser(Browser):
-    def send(self, *arguments, **named):
-        with PhonesTest.as_device():
-            return super().send(*arguments, **named)
+def remote_browser(link):
+    return Browser(link, network=LanTest.as_device)
 
 
 def is_open(address=LAPTOP):
@@ -90,20 +43,15 @@ class PhonesTest(LanTest):
         self.song = min(MEDIA.rglob("*.mp3"))
         shutil.copy(self.song, self.music)
 
-    def machine(self, name):
-        machine = Machine(self.work / f"{self._testMethodName[-20:]}-{name}")
-        self.addCleanup(machine.stop)
-        return machine
-
     def start(self, *flags, until="data folder is"):
         self.pc.stop()
         return self.pc.start("home", *flags, until=until)
 
     def ask(self, *words):
-        return json.loads(self.pc.run(*words, "--json"))
+        return self.pc.ask(*words)
 
     def signed_in(self, *flags):
-        phone = Phone()
+        phone = lan_phone()
         head = phone.sign_in(self.start("--lan", "auto", "--media", self.music, *flags,
                                         until=re.escape(ORIGIN) + INVITATION)[0])
         self.assertNotIn("Secure", head["set-cookie"])
@@ -114,17 +62,17 @@ class PhonesTest(LanTest):
         phone = self.signed_in()
         track = phone.track()
         self.assertTrue(track["mediaUrl"].startswith(ORIGIN))
-        self.assertEqual(Phone().send("GET", track["mediaUrl"])[0], 401)
+        self.assertEqual(lan_phone().send("GET", track["mediaUrl"])[0], 401)
         self.start()
         self.assertEqual(phone.send("GET", track["mediaUrl"])[2], self.song.read_bytes())
         self.assertNotRegex((self.pc.folder / "log").read_text(), INVITATION)
         link = self.ask("link", "create", track["id"])
         self.assertTrue(link["url"].startswith(ORIGIN))
-        self.assertEqual(Phone().send("GET", link["mediaUrl"])[2], self.song.read_bytes())
+        self.assertEqual(lan_phone().send("GET", link["mediaUrl"])[2], self.song.read_bytes())
         app = self.ask("app-password", "create", "Player")
         ping = f"{app['url']}/rest/ping?u={app['user']}&p={app['password']}&v=1.16.1&c=t"
-        self.assertIn(b'status="ok"', Phone().send("GET", ping)[2])
-        Phone().sign_in(self.ask("login", "invite")["url"])
+        self.assertIn(b'status="ok"', lan_phone().send("GET", ping)[2])
+        lan_phone().sign_in(self.ask("login", "invite")["url"])
         self.start("--lan", "off")
         self.start()
         self.assertFalse(is_open())
@@ -143,18 +91,18 @@ class PhonesTest(LanTest):
 
     def test_other_networks_hosts_pages_and_the_local_token_are_refused(self):
         phone = self.signed_in()
-        self.assertEqual(Phone(ELSEWHERE).send("GET", "/")[0], 403)
+        self.assertEqual(lan_phone(ELSEWHERE).send("GET", "/")[0], 403)
         self.assertEqual(phone.send("GET", "/", Host=f"nas.local:{PORT}")[0], 200)
         self.assertEqual(phone.send("GET", "/", Host=f"rebound.example:{PORT}")[0], 421)
         self.assertEqual(phone.send("GET", "/api/v1/homes", Origin=f"http://{LAPTOP}:80")[0], 403)
         token = (self.pc.data / "token").read_text()
-        self.assertEqual(Phone().send("GET", f"/login?token={token}")[0], 401)
+        self.assertEqual(lan_phone().send("GET", f"/login?token={token}")[0], 401)
         self.assertEqual(
-            Phone().send("GET", "/api/v1/homes", Authorization=f"Bearer {token}")[0], 401)
+            lan_phone().send("GET", "/api/v1/homes", Authorization=f"Bearer {token}")[0], 401)
         for path in ("setup", "lan", "https", "account"):
             self.assertEqual(phone.send("GET", f"/api/v1/{path}")[0], 404)
         self.start("--lan-host", "nas.example:8080", until="at http://nas.example:8080,")
-        self.assertEqual(Phone(ELSEWHERE).send("GET", "/", Host="nas.example:8080")[0], 200)
+        self.assertEqual(lan_phone(ELSEWHERE).send("GET", "/", Host="nas.example:8080")[0], 200)
 
     def test_a_container_serves_a_public_address_only_if_it_is_told_to(self):
         ip(f"route add {PUBLIC_CALLER} dev wlan0")
@@ -162,14 +110,14 @@ class PhonesTest(LanTest):
             ip(f"addr add {PUBLIC_CALLER}/32 dev eth0")
         flags = ("--lan", "auto", "--media", self.music, "--lan-host", LAPTOP)
         self.start(*flags)
-        status, _, refusal = Phone(PUBLIC_CALLER).send("GET", "/")
+        status, _, refusal = lan_phone(PUBLIC_CALLER).send("GET", "/")
         self.assertEqual(status, 403)
         self.assertRegex(refusal.decode(), f"{PUBLIC_CALLER}.*home.lan_any_caller")
         self.start(*flags, "--lan-any-caller")
-        self.assertEqual(Phone(PUBLIC_CALLER).send("GET", "/")[0], 200)
-        self.assertEqual(Phone(PUBLIC_CALLER).send("GET", "/api/v1/homes")[0], 401)
+        self.assertEqual(lan_phone(PUBLIC_CALLER).send("GET", "/")[0], 200)
+        self.assertEqual(lan_phone(PUBLIC_CALLER).send("GET", "/api/v1/homes")[0], 401)
         self.start(*flags)
-        self.assertEqual(Phone(PUBLIC_CALLER).send("GET", "/")[0], 403)
+        self.assertEqual(lan_phone(PUBLIC_CALLER).send("GET", "/")[0], 403)
         self.pc.stop()
         self.assertIn("lan_host", self.pc.operate("home", "--lan-any-caller", code=USAGE))
 
@@ -193,12 +141,12 @@ class PhonesTest(LanTest):
                            self.ask("login", "invite", "--lan")):
             self.assertEqual(redeem(invitation)[0], 401)
             self.assertTrue(invitation["url"].startswith(ORIGIN))
-            Phone().sign_in(invitation["url"])
+            lan_phone().sign_in(invitation["url"])
         track = phone.track()["id"]
         self.assertEqual(at_public(self.ask("link", "create", track)["mediaUrl"])[0], 200)
         own = phone.call("POST", f"{phone.home}/links", {"item": track})
         self.assertEqual(at_public(own["mediaUrl"])[0], 404)
-        self.assertEqual(Phone().send("GET", own["mediaUrl"])[0], 200)
+        self.assertEqual(lan_phone().send("GET", own["mediaUrl"])[0], 200)
         self.assertEqual([each["id"] for each in phone.call("GET", f"{phone.home}/links")["links"]],
                          [own["id"]])
         self.assertEqual(phone.call("GET", f"{phone.home}/links")["unlistedItems"], [track])
@@ -208,18 +156,18 @@ class PhonesTest(LanTest):
         invitation = server.start("serve", "--public", "localhost:21000", until=r"hearth://\S+")[0]
         link = self.start("--standalone", until=re.escape(ORIGIN) + r"/login\S+")[0]
         for path in ("/", "/api/v1/setup", "/rest/ping"):
-            self.assertEqual(Phone().send("GET", path)[0], 503)
-        self.assertEqual(Phone().send("GET", "/login?token=" + "0" * 64)[0], 401)
-        page = RemoteBrowser(link)
+            self.assertEqual(lan_phone().send("GET", path)[0], 503)
+        self.assertEqual(lan_phone().send("GET", "/login?token=" + "0" * 64)[0], 401)
+        page = remote_browser(link)
         self.assertTrue(page.call("PUT", "setup/folders", {"folders": ["~/Music"]})["remote"])
         page.call("PUT", "lan", {"enabled": True})
         self.assertIn("recoveryKey", page.join(invitation=invitation, account="ann"))
         self.assertEqual(page.get("account")["name"], "ann")
         page.call("POST", "setup/finish")
         page.get("setup", 401)
-        self.assertEqual(Phone().send("GET", link)[0], 401)
+        self.assertEqual(lan_phone().send("GET", link)[0], 401)
 
-        phone = Phone()
+        phone = lan_phone()
         phone.sign_in(self.ask("login", "invite")["url"])
         server.stop()
         self.start()
@@ -230,7 +178,7 @@ class PhonesTest(LanTest):
         self.start("--standalone")
         self.assertFalse(is_open())
         del self.pc.environment["DISPLAY"]
-        page = RemoteBrowser(self.start(until=re.escape(ORIGIN) + r"/login\S+")[0])
+        page = remote_browser(self.start(until=re.escape(ORIGIN) + r"/login\S+")[0])
         page.call("PUT", "setup/folders", {"folders": ["~/Music"]})
         page.call("POST", "setup/finish")
         wait_for("the port to close", lambda: not is_open())
@@ -238,7 +186,7 @@ class PhonesTest(LanTest):
     def test_start_prints_the_setup_link_where_there_is_no_screen(self):
         self.addCleanup(self.pc.attempt, "stop", "--data", self.pc.data)
         said = self.pc.attempt("start", "--data", self.pc.data).stderr
-        page = RemoteBrowser(re.search(re.escape(ORIGIN) + r"/login\S+", said)[0])
+        page = remote_browser(re.search(re.escape(ORIGIN) + r"/login\S+", said)[0])
         self.assertTrue(page.get("setup")["firstRun"])
 
     def test_two_homes_keep_their_ports_in_either_order(self):
@@ -298,7 +246,7 @@ class PhonesTest(LanTest):
         self.assertIn("phones cannot reach it", self.pc.attempt("doctor").stdout)
         ip(*restore)
         wait_for("the address", lambda: page.get("lan").get("url") == ORIGIN)
-        self.assertEqual(Phone().send("GET", "/")[0], 200)
+        self.assertEqual(lan_phone().send("GET", "/")[0], 200)
         self.assertIn(f"phones reach it at {ORIGIN}", self.pc.run("doctor"))
 
     def test_a_bridge_of_containers_is_no_network_for_phones(self):

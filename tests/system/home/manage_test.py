@@ -9,18 +9,8 @@ import tempfile
 import unittest
 import urllib.parse
 
-from cluster import MEDIA, wait_for
-from home.setup_test import LINK, Browser
-from servers.serve_test import USAGE, Machine
-
-
-class Phone(Browser):
-    """A login at the LAN address."""
-
-    def __init__(self, invitation):
-        self.host, self.headers = urllib.parse.urlsplit(invitation).netloc, {"Hearth-Page": "1"}
-        answer, _ = self.send("POST", "/api/v1/session", {"invitation": invitation.split("/")[-1]})
-        self.headers["Cookie"] = answer.getheader("set-cookie").split(";")[0]
+from cluster import MEDIA, settle, wait_for
+from harness import LINK, USAGE, Browser, Machine, Phone
 
 
 def at(route, path):
@@ -58,7 +48,7 @@ class ManageTest(unittest.TestCase):
 
     def phone(self, **whom):
         path = f"{self.home}/logins/invitations"
-        return Phone(self.page.call("POST", path, {"lan": True, **whom}, 201)["url"])
+        return Phone.invited(self.page.call("POST", path, {"lan": True, **whom}, 201)["url"])
 
     def folders(self):
         return [pathlib.Path(each["path"]) for each in self.page.get("manage/folders")["folders"]]
@@ -128,7 +118,7 @@ class ManageTest(unittest.TestCase):
     def scan(self):
         """The paths of the missing folders with their reasons, and how many tracks can play."""
         run = self.page.call("POST", f"{self.home}/rescan", status=202)["run"]
-        wait_for("the scan", lambda: self.page.get(f"{self.home}/scan")["finished"] >= run)
+        settle(lambda: self.page.get(f"{self.home}/scan"), gauge=self.pc.work_pending, run=run)
         missing = self.page.get(f"{self.home}/scan").get("missing", [])
         return ({each["path"]: each["reason"] for each in missing},
                 sum(each.get("available", True) for each in self.page.items("view=tracks")))
@@ -166,11 +156,12 @@ class ManageTest(unittest.TestCase):
         phone = self.start_with_phone("--dlna", "lo")
         self.start()
         self.assertTrue(serves_dlna())
-        phone.call("PUT", "manage/dlna", {"enabled": False})
+        phone.call("PUT", "manage/dlna", {"enabled": False}, 200)
         self.assertFalse(serves_dlna())
         self.start()
         self.assertFalse(serves_dlna())
-        self.assertEqual(phone.call("PUT", "manage/dlna", {"enabled": True}), {"enabled": True})
+        self.assertEqual(phone.call("PUT", "manage/dlna", {"enabled": True}, 200),
+                         {"enabled": True})
         self.assertTrue(serves_dlna())
         self.start("--dlna", "off")
         self.assertEqual((self.pc.data / "dlna").read_text(), "off lo\n")
@@ -240,7 +231,7 @@ class ManageTest(unittest.TestCase):
         path = self.backups()["backups"][0]["path"]
         self.assertIn("/second/", path)
         phone.send("PUT", f"/api/v1/{self.home}/items/{track}/favourite")
-        phone.call("PUT", "manage/dlna", {"enabled": False})
+        phone.call("PUT", "manage/dlna", {"enabled": False}, 200)
         phone.call("POST", "manage/folders", {"path": str(self.more)}, 204)
         (self.work / "cut").write_bytes(pathlib.Path(path).read_bytes()[:-9])
         for bad in (self.work / "cut", self.work / "none", self.work, ""):
@@ -258,15 +249,15 @@ class ManageTest(unittest.TestCase):
         invitation = server.start("serve", "--public", "localhost:21000", until=r"hearth://\S+")[0]
         phone = self.start_with_phone("--join", invitation, "--account", "ann", "--dlna", "lo",
                                       "--media", self.more)
-        phone.call("PUT", "manage/dlna", {"enabled": False})
+        phone.call("PUT", "manage/dlna", {"enabled": False}, 200)
         phone.call("DELETE", at("folders", self.more), status=204)
         self.start()
         self.assertEqual((serves_dlna(), self.folders()), (False, [self.music]))
         self.assertEqual(self.restore(self.back_up(phone)["backups"][0]["path"])["state"], "done")
-        wait_for("a clean check", lambda: not phone.call("POST", "manage/doctor")["findings"],
-                 pause=1)
+        wait_for("a clean check",
+                 lambda: not phone.call("POST", "manage/doctor", status=200)["findings"], pause=1)
         server.stop()
-        finding = phone.call("POST", "manage/doctor")["findings"][-1]
+        finding = phone.call("POST", "manage/doctor", status=200)["findings"][-1]
         self.assertIn("cannot reach its server", finding["summary"])
 
     def test_backups_on_request_do_not_push_out_the_daily_one(self):
@@ -285,9 +276,9 @@ class ManageTest(unittest.TestCase):
         phone = self.start_with_phone("--media", self.more, "--backup-folder", self.work / "usb")
         wait_for("the scan", lambda: len(phone.items("view=tracks")) == 2)
         self.back_up(phone)
-        self.assertEqual(phone.call("POST", "manage/doctor")["findings"], [])
+        self.assertEqual(phone.call("POST", "manage/doctor", status=200)["findings"], [])
         (self.work / "usb").rename(self.work / "unplugged")
-        for shown in (phone.get("manage/health"), phone.call("POST", "manage/doctor")):
+        for shown in (phone.get("manage/health"), phone.call("POST", "manage/doctor", status=200)):
             self.assertEqual([each["check"] for each in shown["findings"]], ["backup-disk"])
         self.more.rename(self.work / "gone")
         self.assertIn("is missing", self.back_up(phone)["problem"])
@@ -296,7 +287,7 @@ class ManageTest(unittest.TestCase):
         steps = json.loads(self.pc.attempt("doctor", "--json", "--data", self.pc.data).stdout)
         warned = [f"{step['detail']}: {step['remedy']}" for step in steps["steps"]
                   if step["status"] == "warning"]
-        for shown in (phone.get("manage/health"), phone.call("POST", "manage/doctor")):
+        for shown in (phone.get("manage/health"), phone.call("POST", "manage/doctor", status=200)):
             self.assertEqual([each["detail"] for each in shown["findings"]][:2], warned)
         (self.work / "unplugged").rename(self.work / "usb")
         self.back_up(phone)

@@ -31,14 +31,14 @@ class RejoinTest(HomeTest):
         self.assertEqual(pc.up(*flags).base, before, "--join leaves a member as it is")
         pc.stop()
         pc.run("device", "revoke", before.removeprefix("homes/"))
-        pc.up(*flags).scanned()
+        pc.up(*flags).settle()
         self.assertIn("its public address has changed", pc.log())
         self.assertNotEqual(pc.base, before)
         self.assert_has(pc, self.late, kept=0)
         pc.said("backup.made")
         pc.stop()
         pc.operate("backup", "restore")
-        self.assert_has(pc.up().scanned(), self.late, kept=0)
+        self.assert_has(pc.up().settle(), self.late, kept=0)
 
     def test_a_server_that_is_away_is_no_revocation(self):
         flags = self.joining()
@@ -61,7 +61,7 @@ class VanishedFolderTest(HomeTest):
         pc.data.rename(self.work / "trash")
         pc.data.mkdir()
         self.assert_fails_at_a_change(pc)
-        self.assertEqual(pc.up("--standalone", "--media", self.music).scanned().view("playlists"),
+        self.assertEqual(pc.up("--standalone", "--media", self.music).settle().view("playlists"),
                          [])
 
     def test_a_slow_disk_is_not_taken_for_a_deleted_folder(self):
@@ -69,7 +69,7 @@ class VanishedFolderTest(HomeTest):
         output_of(["cc", "-shared", "-fPIC", "-x", "c", "-", f'-DSLOW="{slow}"', "-o", shim],
                   SLOW_STAT)
         self.pc.environment["LD_PRELOAD"] = str(shim)
-        pc = self.pc.up("--standalone", "--media", self.music).scanned()
+        pc = self.pc.up("--standalone", "--media", self.music).settle()
         slow.touch()
         for name in ("One", "Two"):
             pc.add_playlist(name)

@@ -1,89 +1,21 @@
 """What was revoked, limited, erased or cleared stays so through copies, moves and restores."""
 
 import json
-import re
 import shutil
-import subprocess
 import unittest
 
 from clocks import Clocks
 from cluster import wait_for
-from home.backup_site import HomeTest, flip
+from home.backup_site import flip
+from home.revocations_site import PUT_BACK, FamilyTest
 from suite import sweep
-
-PUT_BACK = ('rm -r "$1"; cp -a "$0" "$1"', 'cp -a "$0/." "$1"',
-            'tar -C "$0" -c . | tar -C "$1" -x')
-
-
-class FamilyTest(HomeTest):
-    """Ben sees everything, and he and the owner have a history, until `take_away`."""
-
-    def begin(self, *flags):
-        (self.music / "Kids").mkdir()
-        song = min(self.music.glob("*.mp3"))
-        song.rename(self.music / "Kids" / song.name)
-        pc = self.pc.up("--standalone", "--media", self.music, *flags).scanned()
-        pc.said("backup.made")
-        self.kept, self.revoked = pc.grant("kept"), pc.grant("revoked")
-        pc.call("POST", "persons", {"name": "Ben", "everything": True}, 201)
-        url = pc.call("POST", "logins/invitations", {"person": "Ben"}, 201)["url"]
-        head = pc.at_public("/api/v1/session", body={"invitation": url.rsplit("/", 1)[1]})[1]
-        self.cookie = re.search(r"=(\w+);", head["set-cookie"])[1]
-        self.song = pc.view("tracks")[0]["id"]
-        self.as_ben(pc, "playlists", {"name": "Diary", "items": [self.song]})
-        pc.call("POST", f"items/{self.song}/plays")
-        pc.call("PUT", f"items/{self.song}/favourite")
-        pc.add_playlist("Early")
-        return pc
-
-    def as_ben(self, pc, path, body=None):
-        return json.loads(pc.at_public(f"/api/v1/{pc.base}/{path}", self.cookie, body)[2])
-
-    def take_away(self):
-        pc = self.pc
-        kids = pc.call("GET", "search?q=Kids")["items"][0]["id"]
-        pc.revoke(self.revoked)
-        pc.call("POST", "persons", {"name": "Ben", "folders": [kids]}, 201)
-        pc.call("POST", "persons/erase", {"name": "Ben"}, 204)
-        pc.call("DELETE", "history", status=204)
-
-    def assert_taken_away(self, pc):
-        self.assertEqual(
-            {"kept": pc.admits(self.kept), "revoked": pc.admits(self.revoked),
-             "Ben's songs": len(self.as_ben(pc, "views/tracks")["items"]),
-             "Ben's lists": self.as_ben(pc, "views/playlists")["items"],
-             "history": pc.view("history") + pc.call("GET", "history")["entries"],
-             "plays": pc.call("GET", f"items/{self.song}")["playCount"]},
-            {"kept": 3, "revoked": 0, "Ben's songs": 1, "Ben's lists": [], "history": [],
-             "plays": 1})
-
-    def narrow_dlna(self):
-        self.pc.operate("dlna", "on", "--folder", "Kids")
-        self.pc.operate("dlna", "off")
-
-    def assert_dlna_is_narrow(self, pc):
-        dlna = pc.page.get("manage/dlna")
-        self.assertEqual((dlna["enabled"], dlna["everything"], len(dlna["folders"])),
-                         (False, False, 1))
-
-    def copy(self, folder):
-        self.pc.stop()
-        return shutil.copytree(folder, self.work / f"copy {len(list(self.work.iterdir()))}")
-
-    def put_back(self, copy, folder, way=PUT_BACK[0]):
-        self.pc.stop()
-        subprocess.run(["sh", "-ec", way, copy, folder], check=True)
-
-    def assert_paused(self, pc):
-        self.assertEqual(pc.admits(self.kept), 0)
-        self.assertRegex(pc.finding("original"), "paused.*hearth backup confirm")
 
 
 class CopyTest(FamilyTest):
     def test_a_folder_that_is_put_back_learns_without_a_question(self):
         pc = self.begin()
         copy = self.copy(pc.data)
-        pc.up().scanned()
+        pc.up().settle()
         self.take_away()
         for way in sweep(PUT_BACK[:2], PUT_BACK):
             with self.subTest(way):
@@ -91,14 +23,14 @@ class CopyTest(FamilyTest):
                 if way != PUT_BACK[0]:  # A log that is mixed with later files does not open.
                     shutil.rmtree(pc.data / "log")
                 self.put_back(copy, pc.data, way)
-                self.assert_taken_away(pc.up().scanned())
+                self.assert_taken_away(pc.up().settle())
                 self.assertEqual(pc.finding("original"), "")
 
     def test_a_folder_that_is_put_back_shows_no_more_over_dlna(self):
         pc = self.begin("--dlna", "lo")
         pc.operate("dlna", "on", "--everything")
         copy = self.copy(pc.data)
-        pc.up("--dlna", "lo").scanned()
+        pc.up("--dlna", "lo").settle()
         self.narrow_dlna()
         self.put_back(copy, pc.data)
         self.assert_dlna_is_narrow(pc.up("--dlna", "lo"))
@@ -110,7 +42,7 @@ class CopyTest(FamilyTest):
         self.as_ben(pc, "playlists", {"name": "New", "items": [self.song]})
         pc.call("POST", f"items/{self.song}/plays")
         self.put_back(self.copy(pc.data), pc.data)
-        pc.up().scanned()
+        pc.up().settle()
         self.assertEqual([len(self.as_ben(pc, f"views/{view}")["items"])
                           for view in ("tracks", "playlists")], [3, 1])
         self.assertEqual(len(pc.view("history")), 1)
@@ -120,18 +52,18 @@ class CopyTest(FamilyTest):
         self.take_away()
         shutil.move(self.copy(pc.data), new.data)
         self.assert_paused(new.up())
-        self.assert_paused(new.up().scanned())
+        self.assert_paused(new.up().settle())
         self.assertIn("is confirmed", new.operate("backup", "confirm"))
         self.assert_taken_away(new)
         wait_for("the check", lambda: '"original":true' in new.admin("/readyz"))
         self.assertIn("nothing to confirm", new.operate("backup", "confirm"))
-        self.assert_taken_away(new.up().scanned())
+        self.assert_taken_away(new.up().settle())
 
     def test_a_record_that_was_put_back_or_damaged_vouches_for_nothing(self):
         pc = self.begin()
         state = pc.folder / ".local/state"
         copies = self.copy(pc.data), self.copy(state)
-        pc.up().scanned().revoke(self.revoked)
+        pc.up().settle().revoke(self.revoked)
         self.put_back(copies[0], pc.data)
         self.put_back(copies[1], state)
         self.assert_paused(pc.up())
@@ -150,11 +82,11 @@ class CopyTest(FamilyTest):
         pc.process.kill()
         pc.process.wait()
         shutil.rmtree(pc.folder / ".local/state")
-        self.assert_taken_away(pc.up().scanned())
+        self.assert_taken_away(pc.up().settle())
 
     def test_a_revoked_device_waits_for_the_server_after_a_folder_is_put_back(self):
         flags = self.joining()
-        pc, laptop = self.pc.up(*flags, "--media", self.music).scanned(), self.home("laptop")
+        pc, laptop = self.pc.up(*flags, "--media", self.music).settle(), self.home("laptop")
         code = laptop.start("gateway", *flags[:2], "--admin", "127.0.0.1:0", "--http",
                             "127.0.0.1:0", until=r"code +(\S+)")[1]
         pc.run("pair", code, "--yes")
@@ -180,7 +112,7 @@ class RestoreTest(FamilyTest):
         shutil.rmtree(pc.folder / ".local/state", ignore_errors=True)
         for _ in range(2):
             pc.operate("backup", "restore", backup)
-            self.assert_taken_away(pc.up().scanned())
+            self.assert_taken_away(pc.up().settle())
             self.assertIn("Early", pc.personal())
             pc.stop()
 
@@ -203,7 +135,7 @@ class RestoreTest(FamilyTest):
         self.take_away()
         pc.stop()
         said = new.operate("backup", "restore", older, "--keep-access")
-        self.assert_taken_away(new.up().scanned())
+        self.assert_taken_away(new.up().settle())
         self.assertIn("Ben sees only some", said)
 
     def test_an_older_backup_shows_no_more_over_dlna_on_another_pc(self):
@@ -237,7 +169,7 @@ class RestoreTest(FamilyTest):
         self.assertEqual([each["file"] for each in pc.backups()][2:], daily)
         self.assertIn(daily[0], pc.operate("backup", "restore"))
         new.operate("backup", "restore", shutil.copy(newest(), self.work), "--keep-access")
-        self.assert_taken_away(new.up().scanned())
+        self.assert_taken_away(new.up().settle())
 
 
 if __name__ == "__main__":

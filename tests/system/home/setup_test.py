@@ -1,88 +1,22 @@
 """The first run in a browser: /api/v1/setup, and the account routes at a home."""
 
-import http.client
-import json
 import os
-import pathlib
 import pty
 import re
 import shutil
 import subprocess
-import tempfile
 import unittest
-import urllib.parse
 
 from cluster import MEDIA, PROGRAM, wait_for
-from servers.serve_test import USAGE, Machine
-from suite import PATIENCE
-
-LINK = r"Open (http://\S+)\n"
+from harness import LINK, USAGE, Browser, Site
 
 
-class Browser:
-    """Follows the login link once, and from then on shows only the cookie and the page key."""
-
-    def __init__(self, link):
-        address = urllib.parse.urlsplit(link)
-        self.host, self.headers = address.netloc, {}
-        answer, page = self.send("GET", f"{address.path}?{address.query}")
-        self.headers = {"Cookie": answer.getheader("set-cookie").split(";")[0],
-                        "Hearth-Page-Key": re.search(r"[0-9a-f]{64}", page).group()}
-
-    def send(self, method, path, body=None, headers=None):
-        connection = http.client.HTTPConnection(self.host, timeout=PATIENCE)
-        try:
-            connection.request(method, path, None if body is None else json.dumps(body),
-                               {**self.headers, "Content-Type": "application/json",
-                                **(headers or {})})
-            answer = connection.getresponse()
-            return answer, answer.read().decode()
-        finally:
-            connection.close()
-
-    def call(self, method, path, body=None, status=200, headers=None):
-        answer, text = self.send(method, f"/api/v1/{path}", body, headers)
-        assert answer.status == status, f"{method} {path}: {answer.status} {text}"
-        return json.loads(text or "null")
-
-    def get(self, path, status=200):
-        return self.call("GET", path, status=status)
-
-    def wait_for_join(self, *states):
-        def reached():
-            try:
-                join = self.get("setup")["join"]
-            except (OSError, http.client.HTTPException):  # The home restarts.
-                return None
-            return join["state"] in states and join
-        return wait_for(f"the join to be {states}", reached, pause=0.1)
-
-    def join(self, **body):
-        self.call("POST", "setup/join", body, 202)
-        return self.wait_for_join("done", "failed", "pairing")
-
-    def items(self, query):
-        home = self.get("homes")["homes"][0]["id"]
-        return self.get(f"homes/{home}/items?{query}")["items"]
-
-
-class SetupTest(unittest.TestCase):
+class SetupTest(Site):
     def setUp(self):
-        self.work = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory(prefix="hearth-")))
         self.pc = self.machine("pc")
         self.music = self.pc.folder / "My Music"
         self.music.mkdir()
         shutil.copy(min(MEDIA.rglob("*.mp3")), self.music)
-
-    def machine(self, name):
-        machine = Machine(self.work / name)
-        self.addCleanup(machine.stop)
-        return machine
-
-    def serve(self):
-        self.server = self.machine("server")
-        return self.server.start("serve", "--public", "localhost:21000",
-                                 until=r"hearth://\S+").group()
 
     def start_home(self, *flags, machine=None):
         started = (machine or self.pc).start("home", "--admin", "127.0.0.1:0", *flags, until=LINK)
@@ -160,10 +94,10 @@ class SetupTest(unittest.TestCase):
         self.assertEqual(second.call("DELETE", "setup/join")["join"], {"state": "idle"})
 
         offer = second.join(invitation=invitation)
-        answer, shown = first.send("GET", f"/api/v1/pairings/{offer['code']}")
-        self.assertIn(offer["words"], shown)
+        _, head, shown = first.send("GET", f"/api/v1/pairings/{offer['code']}")
+        self.assertIn(offer["words"], shown.decode())
         first.call("POST", f"pairings/{offer['code']}/approve",
-                   headers={"If-Match": answer.getheader("etag")})
+                   headers={"If-Match": head["etag"]})
         self.assertEqual(second.wait_for_join("done", "failed"), {"state": "done"})
         self.assertIn("Attic", [device["name"] for device in first.get("devices")["devices"]])
         self.assertIn("hearth pair --new", second.get("account", 403)["detail"])

@@ -16,8 +16,7 @@ import urllib.request
 
 from clocks import Clocks
 from cluster import ALBUM, PROGRAM, wait_for
-from home.setup_test import LINK, Browser
-from servers.serve_test import UNREACHABLE, USAGE, Machine
+from harness import LINK, UNREACHABLE, USAGE, Browser, Machine
 from suite import PATIENCE
 
 UNUSED_AFTER_MS, REMOVED_AFTER_MS = 600_000, 30_000

@@ -15,9 +15,8 @@ import urllib.parse
 
 from access.family_site import make_song
 from cluster import wait_for
-from home.setup_test import LINK, Browser
+from harness import LINK, NOT_FOUND, USAGE, Browser, Machine
 from outputs.friends_lan import LAPTOP, LanTest, enter_new_namespace, ip
-from servers.serve_test import NOT_FOUND, USAGE, Machine
 from suite import PATIENCE
 
 PORT = 24378

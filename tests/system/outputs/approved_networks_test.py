@@ -9,12 +9,10 @@ import tempfile
 import unittest
 
 from cluster import wait_for
-from home.lan_test import Phone, PhonesTest
-from home.setup_test import LINK, Browser
+from harness import LINK, Browser
 from outputs import upnp
 from outputs.dlna_site import write_track
-from outputs.friends_lan import LAPTOP, TV, LanTest, ip
-from servers.serve_test import Machine
+from outputs.friends_lan import LAPTOP, TV, LanTest, ip, lan_phone
 from suite import sweep
 
 ROUTER = "10.77.0.1"
@@ -27,16 +25,10 @@ class NetworksTest(LanTest):
     """Every place has the same subnet, and differs only in its router's MAC address."""
 
     def setUp(self):
-        PhonesTest.devices = self.devices
         self.folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
         write_track(self.folder / "Music/One.mp3", TIT2="One")
         self.pc = self.machine("pc")
         self.travel(HOME)
-
-    def machine(self, name):
-        machine = Machine(self.folder / name)
-        self.addCleanup(machine.stop)
-        return machine
 
     def travel(self, router, address=LAPTOP):
         ip("addr flush dev wlan0", "link set wlan0 down")
@@ -91,7 +83,7 @@ class NetworksTest(LanTest):
 
     def test_the_owners_phone_plays_behind_a_new_router_and_approves_it(self):
         self.start(*FLAGS)
-        phone = Phone()
+        phone = lan_phone()
         phone.sign_in(json.loads(self.pc.run("login", "invite", "--lan", "--json"))["url"])
         self.travel(CAFE)
         self.expect_silence()

@@ -3,16 +3,15 @@
 import http.client
 import json
 import pathlib
-import re
 import subprocess
 import tempfile
 import unittest
 import urllib.parse
 
 from cluster import PROGRAM, Cluster, padded_film, wait_for
-from home.setup_test import Browser
+from harness import Home
 from outputs import upnp
-from outputs.dlna_site import FILES, Home, scanned_server, titles, write_track
+from outputs.dlna_site import FILES, scanned_server, titles, write_track
 from suite import PATIENCE
 
 
@@ -91,19 +90,19 @@ class FamilyTests:
 class HomeTest(FamilyTests, unittest.TestCase):
     def setUp(self):
         self.fill()
-        self.home = self.enterContext(Home(self.work, "--dlna", "lo"))
+        self.home = self.enterContext(Home.standalone(self.work, "--dlna", "lo"))
         self.environment = self.home.environment
         self.prepare()
 
     def test_the_owner_is_asked_and_no_slip_gives_everything(self):
-        page = Browser(re.search(r"Open (http://\S+)", self.home.log.read_text())[1])
+        page = self.home.page
         self.add_child()
         self.assertIn("dlna-folders",
                       [each["check"] for each in page.get("manage/health")["findings"]])
         for wish in ({"folders": []}, {"everything": False}, {"folders": ["0" * 32]},
                      {"folders": ["Kids"]}, {"folders": [self.rhyme_id]},
                      {"everything": True, "folders": [self.rhyme_id]}):
-            status = page.send("PUT", "/api/v1/manage/dlna", {"enabled": True, **wish})[0].status
+            status = page.send("PUT", "/api/v1/manage/dlna", {"enabled": True, **wish})[0]
             self.assertIn(status, (400, 404), wish)
         self.assertEqual(self.files(), [])
 
@@ -116,7 +115,7 @@ class HomeTest(FamilyTests, unittest.TestCase):
         self.hearth("dlna", "on", "--folder", "Kids")
         self.assertRaises((http.client.IncompleteRead, ConnectionResetError), stream.read)
         self.home.__exit__()
-        with Home(self.work):
+        with Home.standalone(self.work):
             self.tv = scanned_server(1)
             self.assertEqual(self.files(), ["Rhyme"])
 

@@ -4,10 +4,10 @@ import pathlib
 import tempfile
 import unittest
 
-from cluster import wait_for
 from ffmpeg_tools import decode, make, pitch_of, probe, samples_of, tone
+from harness import Home
 from outputs import upnp
-from outputs.dlna_site import Home, scanned_server, titles
+from outputs.dlna_site import scanned_server, titles
 from outputs.tv_site import ENGLISH_HZ, FILES, make_library
 
 KODI_FILTER = ("res,upnp:lastPlaybackPosition,upnp:playbackCount,upnp:episodeNumber,"
@@ -47,7 +47,8 @@ class Films(unittest.TestCase):
         work = pathlib.Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
         make_library(work / "Media")
         (work / "own.toml").write_text(OWN_PROFILES)
-        cls.enterClassContext(Home(work, "--dlna", "lo", "--dlna-profiles", work / "own.toml"))
+        cls.enterClassContext(
+            Home.standalone(work, "--dlna", "lo", "--dlna-profiles", work / "own.toml"))
         cls.server = scanned_server(FILES)
 
     def device(self, headers):
@@ -163,9 +164,8 @@ class OneFilm(unittest.TestCase):
             make(work / "Media" / name,
                  [f"testsrc=s={size}:r=5:d=2", tone(pitch, 2)], options)
         make(work / "Media/Up (2009).de.ac3", [tone(1200, 2)])
-        home = self.enterContext(Home(work, "--dlna", "lo"))
-        wait_for("the scan", lambda: home.run("library", "search", "Day")["items"]
-                 and home.run("homes")["homes"][0]["scan"]["state"] == "idle", pause=0.3)
+        home = self.enterContext(Home.standalone(work, "--dlna", "lo"))
+        assert home.settle().ask("library", "search", "Day")["items"]
         tv = upnp.Server(scanned_server(2).location, samsung("Living Room"))
         self.assertEqual(titles(tv.browse(tv.find("Films").id)), ["Day", "Up"])
         day = samples_of(tv.request(tv.find("Films", "Day").url).body)

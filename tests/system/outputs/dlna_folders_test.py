@@ -2,7 +2,8 @@
 
 import unittest
 
-from outputs.dlna_site import TRACKS, DlnaTest, Home, scanned_server, titles, write_track
+from harness import Home
+from outputs.dlna_site import TRACKS, DlnaTest, scanned_server, titles, write_track
 
 FOLDERS = 'upnp:class = "object.container.storageFolder"'
 SHELVES = [f"Shelf {number:04}" for number in range(1100)]
@@ -14,7 +15,7 @@ class ManyFolders(DlnaTest):
         super().setUpClass()
         for shelf in SHELVES:
             write_track(cls.media / "Stack" / shelf / "a.mp3", TIT2=f"On {shelf}")
-        cls.enterClassContext(Home(cls.work, "--dlna", "lo"))
+        cls.enterClassContext(Home.standalone(cls.work, "--dlna", "lo"))
         cls.server = scanned_server(cls.demo_files + len(SHELVES))
         cls.stack = cls.server.find("Folders", "Stack").id
 

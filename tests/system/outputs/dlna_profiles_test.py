@@ -11,8 +11,9 @@ import subprocess
 import unittest
 from xml.etree import ElementTree
 
+from harness import Home
 from outputs import upnp
-from outputs.dlna_site import TRACKS, DlnaTest, Home, scanned_server, titles
+from outputs.dlna_site import TRACKS, DlnaTest, scanned_server, titles
 from suite import PATIENCE, sweep
 
 SONY = 'av=5.0; cn="Sony Corporation"; mn="{}"; mv="1.0";'
@@ -59,7 +60,8 @@ class Replay(DlnaTest):
         (cls.media / "Talk.srt").write_text("1\n00:00:00,500 --> 00:00:02,000\nGood evening\n")
         profiles = cls.work / "profiles.toml"
         profiles.write_text(OWN_PROFILES, encoding="utf-8-sig", newline="\r\n")
-        cls.enterClassContext(Home(cls.work, "--dlna", "lo", "--dlna-profiles", profiles))
+        cls.enterClassContext(
+            Home.standalone(cls.work, "--dlna", "lo", "--dlna-profiles", profiles))
         cls.location = scanned_server(cls.demo_files + 1).location
 
     def device(self, name, version="1.1"):
@@ -215,9 +217,11 @@ class BadProfiles(DlnaTest):
                               ("codecs = [{ width_max = 640 }]", "`codec` is required"),
                               ('models = "ue*"', "need each other")):
             file.write_text(f'[[profile]]\nname = "mine"\n{line}\n')
-            with Home(self.work, "--dlna", "lo", "--dlna-profiles", file) as home:
-                self.assertNotEqual(home.process.wait(PATIENCE), 0)
-                self.assertRegex(home.log.read_text(), f"bad.toml:3: .*{message}")
+            home = Home.standalone(self.work, "--dlna", "lo", "--dlna-profiles", file)
+            self.addCleanup(home.stop)
+            home.launch("home", *home.flags)
+            self.assertNotEqual(home.process.wait(PATIENCE), 0)
+            self.assertRegex(home.log(), f"bad.toml:3: .*{message}")
 
 
 if __name__ == "__main__":

@@ -1,18 +1,13 @@
 """A standalone home with a DLNA server, and files for it."""
 
-import json
-import os
 import pathlib
 import shutil
 import struct
-import subprocess
 import tempfile
 import unittest
 
-from cluster import MEDIA, PROGRAM, wait_for
+from cluster import MEDIA, wait_for
 from outputs import upnp
-from suite import PATIENCE
-from terminal_log import TerminalProcess
 
 FILES = 'upnp:class derivedfrom "object.item"'
 TRACKS = 'upnp:class derivedfrom "object.item.audioItem"'
@@ -35,33 +30,6 @@ def write_flat_folder(folder, count):
         write_track(folder / f"{number:04}.mp3", TIT2=f"Flat {number:04}", TPE1="Many & More",
                     TALB=f"Volume {number // 100}", TCON="Ambient", TYER=2001,
                     TRCK=number % 100 + 1)
-
-
-class Home:
-    """`hearth home --standalone` on the folder Media below `work`."""
-
-    def __init__(self, work, *options):
-        self.log = work / "log"
-        self.environment = {**os.environ, "HOME": str(work), "XDG_RUNTIME_DIR": str(work / "run"),
-                            "XDG_CONFIG_HOME": str(work / "config")}
-        self.log.unlink(missing_ok=True)
-        self.process = TerminalProcess(
-            [PROGRAM, "home", "--standalone", "--media", work / "Media", "--data", work / "data",
-             "--http", "127.0.0.1:0", *options], self.log, env=self.environment)
-
-    def __enter__(self):
-        wait_for("the home", lambda: self.process.poll() is not None or
-                 "The home is up" in self.log.read_text())
-        return self
-
-    def __exit__(self, *_):
-        if self.process.returncode is None:
-            self.process.terminate()
-            assert self.process.wait(PATIENCE) == 0, self.log.read_text()[-2000:]
-
-    def run(self, *arguments):
-        return json.loads(subprocess.check_output([PROGRAM, *arguments, "--json"],
-                                                  env=self.environment, timeout=PATIENCE))
 
 
 def scanned_server(files, address="127.0.0.1"):

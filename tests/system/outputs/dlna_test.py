@@ -12,8 +12,9 @@ import urllib.parse
 from xml.etree import ElementTree
 
 from cluster import Cluster, padded_film, timed, wait_for
+from harness import Home
 from outputs import upnp
-from outputs.dlna_site import (TRACKS, DlnaTest, Home, scanned_server, titles, write_flat_folder,
+from outputs.dlna_site import (TRACKS, DlnaTest, scanned_server, titles, write_flat_folder,
                                write_track)
 from people import Person, Waiting
 from suite import PATIENCE, sweep
@@ -36,7 +37,8 @@ class Directory(DlnaTest):
         write_flat_folder(cls.media / "Flat", len(FLAT))
         write_track(cls.media / "a/b/c/d/e/f/g/h/odd.mp3", TIT2=ODD_TITLE, TALB="Oddities")
         (cls.media / "Mix.m3u").write_text("Flat/0007.mp3\nFlat/0003.mp3\nFlat/0007.mp3\n")
-        cls.home = cls.enterClassContext(Home(cls.work, "--dlna", "lo", "--log-level", "debug"))
+        cls.home = cls.enterClassContext(
+            Home.standalone(cls.work, "--dlna", "lo", "--log-level", "debug"))
         cls.server = scanned_server(cls.demo_files + len(FLAT) + 1)
         cls.flat = cls.server.search('dc:title = "Flat"').objects[0].id
 
@@ -129,7 +131,7 @@ class Directory(DlnaTest):
 
     def test_an_undated_file_has_the_date_of_its_addition(self):
         track, = self.server.browse(self.server.find("Music", "Albums", "Oddities").id).objects
-        added = self.home.run("library", "show", track.id.split(".")[-1])["addedAt"]
+        added = self.home.ask("library", "show", track.id.split(".")[-1])["addedAt"]
         self.assertEqual(track.element.findtext("{*}date"), added[:19])
 
     def test_the_filter_selects_properties(self):
@@ -156,11 +158,11 @@ class Directory(DlnaTest):
     def test_titles_stay_text(self):
         track, = self.server.browse(self.server.find("Music", "Albums", "Oddities").id).objects
         self.assertRegex(track.title, '^Odd </dc:title>]]>&amp;"[ \ufffd]*file:second-line$')
-        playlist = upnp.request(self.home.run("m3u", "Oddities")["url"])
+        playlist = upnp.request(self.home.ask("m3u", "Oddities")["url"])
         self.assertEqual(urls_in(playlist), [track.url])
 
     def test_an_m3u_keeps_the_order_and_repeats_of_a_playlist(self):
-        url = self.home.run("m3u", "Mix")["url"]
+        url = self.home.ask("m3u", "Mix")["url"]
         self.assertRegex(url, r"^http://[0-9.:]+/\w{8}\.m3u$")
         self.assertEqual(urls_in(upnp.request(url, version="1.0")),
                          [self.server.item(FLAT[number]).url for number in (7, 3, 7)])
@@ -195,11 +197,11 @@ class Directory(DlnaTest):
                 ssdp.sendto(packet, upnp.GROUP)
             ssdp.search(delay=2**31 - 1)
             self.assertIsNotNone(ssdp.receive())
-        self.assertNotRegex(self.home.log.read_text(), "WARNING|CRITICAL|parser error")
+        self.assertNotRegex(self.home.log(), "WARNING|CRITICAL|parser error")
 
     def test_requests_are_logged_without_an_address(self):
         lines = wait_for("the event", lambda: [
-            line for line in self.home.log.read_text().splitlines() if "dlna.request" in line])
+            line for line in self.home.log().splitlines() if "dlna.request" in line])
         self.assertNotIn("127.0.0.", "".join(lines))
 
     def test_a_url_opens_only_its_own_item(self):
@@ -230,22 +232,22 @@ def ip(command):
 class Lifecycle(DlnaTest):
     def test_it_is_off_until_asked_for(self):
         (self.work / "data/dlna").unlink(missing_ok=True)  # Other tests have asked for it.
-        with Home(self.work):
+        with Home.standalone(self.work):
             self.assertIsNone(upnp.discover(patience=SILENCE_S))
 
     def test_it_says_byebye_and_keeps_its_identity_and_presets(self):
         padded_film(self.media / "Big.mp4", 32)
-        with Home(self.work, "--dlna", "lo") as home:
+        with Home.standalone(self.work, "--dlna", "lo") as home:
             server = scanned_server(self.demo_files + 1)
             uuid = server.description.findtext(".//{*}UDN")
-            preset = home.run("m3u", "Årstider")["url"]
+            preset = home.ask("m3u", "Årstider")["url"]
             film = urllib.parse.urlsplit(server.search('res@size > "30000000"').objects[0].url)
             paused = self.enterContext(socket.create_connection((film.hostname, film.port)))
             paused.sendall(f"GET {film.path} HTTP/1.0\r\n\r\n".encode())
             self.assertIn(b"200 OK", paused.recv(100))
             ssdp = self.enterContext(upnp.Ssdp(listens=True))
         self.assertTrue(ssdp.receive(nts="ssdp:byebye", usn=uuid))
-        with Home(self.work, "--dlna", "lo"):
+        with Home.standalone(self.work, "--dlna", "lo"):
             self.assertTrue(ssdp.receive(nts="ssdp:alive", usn=uuid))
             for url, mime in ((preset, "audio/flac"), (preset[:-4] + "-mp3.m3u", "audio/mpeg")):
                 self.assertEqual([upnp.request(each, method="HEAD").headers["Content-Type"]
@@ -253,7 +255,7 @@ class Lifecycle(DlnaTest):
             self.assertEqual(server.request("/22222222.m3u").status, 404)
 
     def test_auto_follows_private_networks(self):
-        with Home(self.work, "--dlna", "auto") as home:
+        with Home.standalone(self.work, "--dlna", "auto") as home:
             ip("link add lan type veth peer name wan")
             self.addCleanup(ip, "link delete lan")
             ip("address add 192.0.2.1/24 dev wan")
@@ -263,8 +265,8 @@ class Lifecycle(DlnaTest):
                 ip("address flush dev lan")
                 ip(f"address add {address}/24 dev lan")
                 if address == "10.7.0.1":  # Only the first network is approved by the flag.
-                    wait_for("the refusal", lambda: home.run("dlna", "status").get("needsApproval"))
-                    home.run("network", "approve")
+                    wait_for("the refusal", lambda: home.ask("dlna", "status").get("needsApproval"))
+                    home.ask("network", "approve")
                 server = scanned_server(self.demo_files, address)
                 url = server.item("Dawn").url
                 self.assertIn(f"//{address}:", url)
@@ -275,12 +277,14 @@ class Lifecycle(DlnaTest):
             for other in ("192.0.2.1", "127.0.0.1"):
                 with self.assertRaises(ConnectionRefusedError):
                     upnp.request(url.replace(address, other))
-            self.assertNotRegex(home.log.read_text(), "WARNING|CRITICAL")
+            self.assertNotRegex(home.log(), "WARNING|CRITICAL")
 
     def test_an_unknown_interface_is_an_error(self):
-        with Home(self.work, "--dlna", "eth9") as home:
-            self.assertNotEqual(home.process.wait(PATIENCE), 0)
-            self.assertRegex(home.log.read_text(), "'eth9'; use auto or one of: .*lo")
+        home = Home.standalone(self.work, "--dlna", "eth9")
+        self.addCleanup(home.stop)
+        home.launch("home", *home.flags)
+        self.assertNotEqual(home.process.wait(PATIENCE), 0)
+        self.assertRegex(home.log(), "'eth9'; use auto or one of: .*lo")
 
 
 class Gateway(DlnaTest):

@@ -8,8 +8,9 @@ import unittest
 import urllib.parse
 import wave
 
+from harness import Home
 from outputs import upnp
-from outputs.dlna_site import DlnaTest, Home, scanned_server
+from outputs.dlna_site import DlnaTest, scanned_server
 from suite import PATIENCE
 
 
@@ -23,9 +24,10 @@ class TransferTest(DlnaTest):
                 track.writeframes(bytes(8000 * seconds))
         # The home inherits this, so it never learns the exit status of a child.
         before = signal.signal(signal.SIGCHLD, signal.SIG_IGN)
-        cls.home = Home(cls.work, "--dlna", "lo")
-        signal.signal(signal.SIGCHLD, before)
-        cls.enterClassContext(cls.home)
+        try:
+            cls.home = cls.enterClassContext(Home.standalone(cls.work, "--dlna", "lo"))
+        finally:
+            signal.signal(signal.SIGCHLD, before)
         cls.console = upnp.Server(scanned_server(cls.demo_files + 2).location,
                                   {"User-Agent": "PLAYSTATION 3"})
 

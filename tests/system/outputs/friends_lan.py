@@ -11,9 +11,12 @@ import tempfile
 import unittest
 
 from cluster import PROGRAM
+from harness import Phone, Site
 from suite import PATIENCE
 
 LAPTOP, TV, PHONE = "10.77.0.2", "10.77.0.20", "10.77.0.30"
+PORT = 24378  # The port of a home's LAN address.
+ORIGIN = f"http://{LAPTOP}:{PORT}"
 CLONE_NEWNET = 0x40000000
 LIBC = ctypes.CDLL(None, use_errno=True)
 
@@ -34,12 +37,17 @@ def end(process):
     process.wait()
 
 
-class LanTest(unittest.TestCase):
+def lan_phone(source=None):
+    """Returns a phone among the devices of the `LanTest` that runs. It has not signed in."""
+    return Phone(ORIGIN, network=LanTest.as_device, source=source)
+
+
+class LanTest(Site):
     """The laptop's interface is wlan0. Subclasses set `environment` for the commands."""
 
     @classmethod
     def setUpClass(cls):
-        cls.devices = enter_new_namespace()
+        LanTest.devices = enter_new_namespace()  # `lan_phone` finds it here.
         cls.laptop = enter_new_namespace()
         ip(f"link add wlan0 type veth peer name eth0 netns /proc/{os.getpid()}/fd/{cls.devices}",
            f"addr add {LAPTOP}/24 dev wlan0", "link set wlan0 up")

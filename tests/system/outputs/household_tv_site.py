@@ -9,12 +9,12 @@ import tempfile
 import unittest
 import urllib.parse
 
-from access.access_test import PAGE, StreamTest, token_in
+from access.streams import PAGE, StreamTest, token_in
 from cluster import free_port, padded_film, wait_for
 from ffmpeg_tools import make
+from harness import Home
 from outputs import upnp
-from outputs.dlna_site import Home
-from outputs.screen_test import Page
+from outputs.screen_site import Page
 from outputs.tv_site import H264
 from people import holder_flags
 from suite import PATIENCE
@@ -91,33 +91,32 @@ class HouseholdTvSite(StreamTest):
         cls.public = Address(port, {"Host": "attic.test", "X-Forwarded-For": "192.0.2.1"})
         cls.running = cls.enterClassContext(contextlib.ExitStack())
         cls.restart()
-        wait_for("the scan", lambda: cls.home.run("homes")["homes"][0]["scan"]["state"] == "idle"
-                 and cls.home.run("library", "search", "Diary")["items"], pause=0.5)
-        cls.home_id = cls.home.run("homes")["homes"][0]["id"]
+        assert cls.home.settle().ask("library", "search", "Diary")["items"]
+        cls.home_id = cls.home.ask("homes")["homes"][0]["id"]
 
     @classmethod
     def restart(cls):
         cls.running.close()
-        cls.home = cls.running.enter_context(Home(cls.work, *cls.flags))
+        cls.home = cls.running.enter_context(Home.standalone(cls.work, *cls.flags))
 
     def tearDown(self):
         """A home takes fewer TVs than these tests add."""
-        for screen in self.home.run("screen", "ls")["screens"]:
-            self.home.run("screen", "end", screen["id"])
+        for screen in self.home.ask("screen", "ls")["screens"]:
+            self.home.ask("screen", "end", screen["id"])
 
     def item(self, title):
-        return self.home.run("library", "search", title)["items"][0]["id"]
+        return self.home.ask("library", "search", title)["items"][0]["id"]
 
     def sign_in(self, *flags):
-        flags = holder_flags(self.home.run, flags)
-        wish = {"invitation": token_in(self.home.run("login", "invite", *flags)["url"])}
+        flags = holder_flags(self.home.ask, flags)
+        wish = {"invitation": token_in(self.home.ask("login", "invite", *flags)["url"])}
         with self.public.open("/api/v1/session", PAGE, "POST", wish) as answer:
             return {**PAGE, "Cookie": answer.getheader("set-cookie").split(";")[0]}
 
     def add_tv(self, name=""):
         """The TV has the test's name, and so has its person."""
         page, name = self.enterContext(Page(self.lan)), name or self._testMethodName[:40]
-        page.id = self.home.run("screen", "approve", page.code, "--name", name, "--household",
+        page.id = self.home.ask("screen", "approve", page.code, "--name", name, "--household",
                                 "--person", name, "--folder", self.work / "Media/Open")["id"]
         page.start()
         wait_for("its orders", lambda: page.orders)

@@ -7,16 +7,16 @@ import subprocess
 import tempfile
 import unittest
 
-from access.access_test import token_in
+from access.streams import token_in
 from cluster import PROGRAM, wait_for
 from ffmpeg_tools import make
+from harness import run_steps
 from outputs import upnp
 from outputs.household_tv_site import LAN_PORT, HouseholdTvSite, make_library
 from outputs.limited_orders import LimitedOrderTests
-from outputs.screen_test import Page
+from outputs.screen_site import Page
 from outputs.tv_site import ScriptedRenderer
 from suite import PATIENCE
-from web.page_test import run_steps
 
 
 class HouseholdTvTest(LimitedOrderTests, HouseholdTvSite):
@@ -42,7 +42,7 @@ class HouseholdTvTest(LimitedOrderTests, HouseholdTvSite):
 
     def test_a_viewer_gets_their_own_history_within_both_sets_of_folders(self):
         page, diary = self.add_tv(), self.item("Diary")
-        self.home.run("person", "add", "Vera", "--folder", "Open/Films", "--folder", "Private")
+        self.home.ask("person", "add", "Vera", "--folder", "Open/Films", "--folder", "Private")
         vera = self.sign_in("--person", "Vera")
         for item in (diary, self.item("Anchor")):
             self.public.json(f"/api/v1/homes/{self.home_id}/items/{item}/position", vera, "PUT",
@@ -63,7 +63,7 @@ class HouseholdTvTest(LimitedOrderTests, HouseholdTvSite):
 
     def test_a_tv_lists_and_undoes_only_what_was_done_on_it(self):
         page, other = self.add_tv(), self.add_tv("Bedroom")
-        self.home.run("person", "add", "Ida", "--folder", "Open")
+        self.home.ask("person", "add", "Ida", "--folder", "Open")
         phone = self.sign_in("--person", "Ida")
         as_ida, api = self.allow(page, phone, "Ida"), f"/api/v1/homes/{self.home_id}"
         self.public.json(f"{api}/items/{self.item('Anchor')}/position", phone, "PUT",
@@ -111,11 +111,11 @@ class HouseholdTvTest(LimitedOrderTests, HouseholdTvSite):
 
     def test_a_viewer_without_a_common_folder_sees_nothing(self):
         page = self.add_tv()
-        self.home.run("person", "add", "Walt", "--folder", "Private")
+        self.home.ask("person", "add", "Walt", "--folder", "Private")
         as_walt = self.allow(page, self.sign_in("--person", "Walt"), "Walt")
         for query in (as_walt, f"view=films&{as_walt}"):
             self.assertEqual(self.titles(page, query), [])
-        self.home.run("person", "remove", "Walt")
+        self.home.ask("person", "remove", "Walt")
         self.assertEqual(self.lan.status(f"{page.path}items?{as_walt}"), 403)
 
     def test_consent_is_for_one_tv_and_lasts_until_it_is_withdrawn(self):
@@ -127,11 +127,11 @@ class HouseholdTvTest(LimitedOrderTests, HouseholdTvSite):
         page.start()
         wait_for("its orders", lambda: page.orders)
         other = self.enterContext(Page(self.lan))
-        self.home.run("screen", "approve", other.code, "--name", "Other", "--household",
+        self.home.ask("screen", "approve", other.code, "--name", "Other", "--household",
                       "--person", "Other", "--folder", self.work / "Media/Private")
         self.assertEqual(self.lan.status(f"{other.path}items?{viewer}"), 403)
-        self.home.run("screen", "end", "Other")
-        self.assertNotIn(viewer[7:], json.dumps(self.home.run("screen", "ls")))
+        self.home.ask("screen", "end", "Other")
+        self.assertNotIn(viewer[7:], json.dumps(self.home.ask("screen", "ls")))
         self.lan.json(f"{page.path}play?{viewer}", {}, "POST", {"item": self.item("Ferry")})
         url = page.orders["track"]["url"]
         self.assertEqual(self.lan.status(url), 200)
@@ -142,7 +142,7 @@ class HouseholdTvTest(LimitedOrderTests, HouseholdTvSite):
     def test_consent_ends_with_the_tv(self):
         page, owner = self.add_tv(), self.sign_in()
         viewer = self.allow(page, owner)
-        self.home.run("screen", "end", page.id)
+        self.home.ask("screen", "end", page.id)
         self.assertEqual(self.public.status(f"/api/v1/screens/{page.id}/viewer", owner), 404)
         self.assertEqual(self.lan.status(f"{self.add_tv().path}items?{viewer}"), 403)
 
@@ -152,10 +152,10 @@ class HouseholdTvTest(LimitedOrderTests, HouseholdTvSite):
             owner = self.sign_in()
             withdrawn = self.allow(first, owner)
             kept = self.allow(first, self.sign_in("--person", "Xenia"), "Xenia")
-            self.home.run("backup", "create", backup)
+            self.home.ask("backup", "create", backup)
             self.public.json(f"/api/v1/screens/{first.id}/viewer", owner, "DELETE")
         self.running.close()
-        self.home.run("backup", "restore", backup, "--data", self.work / "data")
+        self.home.ask("backup", "restore", backup, "--data", self.work / "data")
         self.restart()
         page = self.enterContext(Page(self.lan, first.token))
         self.assertEqual([self.lan.status(f"{page.path}items?{one}") for one in (kept, withdrawn)],
@@ -164,10 +164,10 @@ class HouseholdTvTest(LimitedOrderTests, HouseholdTvSite):
     def test_resume_alone_continues_the_newer_of_queue_and_film(self):
         on_tv = ("--on", self.add_tv().id)
         for title in ("Dawn", "Ferry", "Dawn"):
-            self.home.run("play", self.item(title), *on_tv)
-            self.home.run("renderer", "seek", "0:45", *on_tv)
-            self.home.run("renderer", "stop", *on_tv)
-            now = self.home.run("play", "--resume", *on_tv)
+            self.home.ask("play", self.item(title), *on_tv)
+            self.home.ask("renderer", "seek", "0:45", *on_tv)
+            self.home.ask("renderer", "stop", *on_tv)
+            now = self.home.ask("play", "--resume", *on_tv)
             self.assertEqual((now["item"]["title"], now["positionMs"] >= 45_000), (title, True))
 
     def test_resume_alone_sends_no_film_to_a_speaker(self):
@@ -178,15 +178,15 @@ class HouseholdTvTest(LimitedOrderTests, HouseholdTvSite):
         for name, mime, title in (("Box", "video/mp4", "Anchor"), ("Radio", "audio/mpeg", "Dawn")):
             with ScriptedRenderer(name, mimes=["audio/flac", mime]):
                 on_it = ("--on", name, "--interface", "lo")
-                self.assertEqual(self.home.run("play", "--resume", *on_it)["item"]["title"], title)
-                self.home.run("renderer", "stop", *on_it)
+                self.assertEqual(self.home.ask("play", "--resume", *on_it)["item"]["title"], title)
+                self.home.ask("renderer", "stop", *on_it)
 
     def test_a_film_leaves_the_saved_queue_alone(self):
         page = self.add_tv()
         self.play(page, "Dawn")
         wait_for("the saved queue", lambda: self.titles(page, "view=queue"))
         self.play(page, "Ferry")
-        self.home.run("renderer", "stop", "--on", page.id)
+        self.home.ask("renderer", "stop", "--on", page.id)
         self.assertEqual(self.titles(page, "view=queue"), ["Dawn"])
 
     def test_its_token_is_no_login(self):
@@ -204,7 +204,7 @@ class HouseholdTvTest(LimitedOrderTests, HouseholdTvSite):
                                  {"positionMs": 40_000})
             wait_for("the place", lambda: self.lan.json(first.path + "items?view=resume")["items"])
         self.restart()
-        listed = {each["id"]: each for each in self.home.run("screen", "ls")["screens"]}
+        listed = {each["id"]: each for each in self.home.ask("screen", "ls")["screens"]}
         self.assertEqual((listed[first.id]["household"], listed[first.id]["online"]), (True, False))
         self.assertEqual(self.lan.status(first.path + "items"), 403)
         page = self.enterContext(Page(self.lan, first.token))
@@ -216,7 +216,7 @@ class HouseholdTvTest(LimitedOrderTests, HouseholdTvSite):
                          [("Anchor", 40_000)])
         self.assertNotIn("playedAt", begun[0])
         self.play(page, "Ferry")
-        status = self.home.run("renderer", "status", "--on", first.id)
+        status = self.home.ask("renderer", "status", "--on", first.id)
         self.assertEqual((status["state"], status["item"]["title"]), ("playing", "Ferry"))
 
     def test_it_holds_only_in_the_homes_network(self):
@@ -234,11 +234,11 @@ class HouseholdTvTest(LimitedOrderTests, HouseholdTvSite):
         self.assertEqual(self.vpn.status("/tv", {}, "POST", {"token": page.token}), 403)
         wish = {"code": elsewhere.code, "household": True, "everything": True}
         self.assertEqual(self.public.status("/api/v1/screens", self.sign_in(), "POST", wish), 403)
-        self.home.run("screen", "approve", elsewhere.code, "--for", "1m")
+        self.home.ask("screen", "approve", elsewhere.code, "--for", "1m")
 
     def test_the_family_plays_on_it_and_only_the_owner_manages_it(self):
         page, waiting = self.add_tv(), self.enterContext(Page(self.lan))
-        self.home.run("person", "add", "Ben", "--folder", self.work / "Media/Private")
+        self.home.ask("person", "add", "Ben", "--folder", self.work / "Media/Private")
         ben = self.sign_in("--person", "Ben")
         self.public.json(f"/api/v1/renderers/{page.id}/play", ben, "POST",
                          {"home": self.home_id, "item": self.item("Diary")})
@@ -260,7 +260,7 @@ class HouseholdTvTest(LimitedOrderTests, HouseholdTvSite):
         self.assertEqual(self.public.json(player, owner)["state"], "stopped")
 
     def sign_in_limited(self, name):
-        self.home.run("person", "add", name, "--folder", self.work / "Media/Open")
+        self.home.ask("person", "add", name, "--folder", self.work / "Media/Open")
         return self.sign_in("--person", name)
 
     HIDDEN, OPEN = "Diary", ("Anchor", "Ferry")
@@ -328,7 +328,7 @@ class HouseholdTvTest(LimitedOrderTests, HouseholdTvSite):
         for command in (("screen", "end"), ("person", "remove")):
             page = self.add_tv()
             self.assert_cut(self.lan.open(self.play(page, "Big")),
-                            lambda page=page, words=command: self.home.run(*words,
+                            lambda page=page, words=command: self.home.ask(*words,
                                                                            page.orders["name"]))
             page.thread.join(PATIENCE)
             self.assertFalse(page.thread.is_alive())
@@ -337,7 +337,7 @@ class HouseholdTvTest(LimitedOrderTests, HouseholdTvSite):
 
     def test_a_refused_approval_leaves_the_code_and_the_persons_as_they_were(self):
         taken, waiting = self.add_tv().orders["name"], self.enterContext(Page(self.lan))
-        persons = self.home.run("person", "ls")
+        persons = self.home.ask("person", "ls")
         for flags, says in ((("--person", "Nobody"), "--everything"),
                             (("--person", taken, "--all-folders"), "has other folders"),
                             (("--name", taken, "--all-folders"), "a TV of this name")):
@@ -345,12 +345,12 @@ class HouseholdTvTest(LimitedOrderTests, HouseholdTvSite):
                 [PROGRAM, "screen", "approve", waiting.code, "--household", *flags], text=True,
                 env=self.home.environment, capture_output=True, check=False, timeout=PATIENCE)
             self.assertIn(says, refused.stderr)
-        self.assertEqual(self.home.run("person", "ls"), persons)
-        self.home.run("screen", "approve", waiting.code, "--for", "1m")
+        self.assertEqual(self.home.ask("person", "ls"), persons)
+        self.home.ask("screen", "approve", waiting.code, "--for", "1m")
 
     def test_a_screen_for_some_hours_cannot_browse(self):
         page = self.enterContext(Page(self.lan))
-        self.home.run("screen", "approve", page.code, "--name", "Guest room")
+        self.home.ask("screen", "approve", page.code, "--name", "Guest room")
         page.start()
         ferry = self.item("Ferry")
         self.assertIsNone(page.token)

@@ -56,7 +56,7 @@ class RendererOrderTests(LimitedOrderTests):
     HIDDEN, OPEN = "Podcast", ("One", "Two")
 
     def sign_in_limited(self, name):
-        self.home.run("person", "add", name, "--folder", "Music")
+        self.home.ask("person", "add", name, "--folder", "Music")
         return self.sign_in("--person", name)
 
     def queue_up(self, titles, **more):

@@ -10,12 +10,12 @@ import tempfile
 import time
 import unittest
 
-from access.access_test import token_in
+from access.streams import token_in
 from cluster import timed, wait_for
 from outputs import player_rules
 from outputs.limited_orders import RendererOrderTests
 from outputs.player_rules import RULES
-from outputs.screen_test import ScreenSite
+from outputs.screen_site import ScreenSite
 from outputs.still_outputs import Renderer, Screen
 from suite import sweep
 
@@ -38,7 +38,7 @@ class PlayerSite(ScreenSite):
     @classmethod
     def setUpClass(cls):
         super().setUpClass()
-        cls.home.run("screen", "phones", "on")
+        cls.home.ask("screen", "phones", "on")
         cls.ids = {}
 
     def library(self, path, *more, phone=None):
@@ -412,7 +412,7 @@ class ScreenPlayerTest(AllTests, PlayerSite):
         self.phone = self.sign_in("--person", "Cleo")
         self.connect()
         self.start("Tones")
-        self.home.run("person", "limit", "Cleo", "--folder", "Books")
+        self.home.ask("person", "limit", "Cleo", "--folder", "Books")
         told = json.dumps([self.call(), self.call("/queue"), self.refusal("/next"), self.call()])
         for title in ("One", "Two", "Three"):
             self.assertNotIn(title, told)
@@ -456,7 +456,7 @@ class RendererPlayerTest(sweep(OutputTests, AllTests), RendererOrderTests, Playe
         hal = self.sign_in("--person", "Hal")
         self.call("/play", "POST", hal, home=self.home_id,
                   items=[self.ids[title] for title in ("Podcast", "One", "Two")], index=1)
-        self.home.run("person", "limit", "Hal", "--folder", "Music")
+        self.home.ask("person", "limit", "Hal", "--folder", "Music")
         self.library("queue", "PUT", {"items": [self.ids["Suite"]]}, phone=hal)
         self.call("/next", "POST", hal)
         wait_for("the saved queue", lambda: self.saved_titles(hal) == ["One", "Two"])

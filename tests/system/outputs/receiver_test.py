@@ -5,11 +5,11 @@ import subprocess
 import tempfile
 import unittest
 
-from access.access_test import token_in
+from access.streams import token_in
 from cluster import wait_for
 from ffmpeg_tools import make
+from harness import Home
 from outputs import upnp
-from outputs.dlna_site import Home
 from outputs.household_tv_site import LAN_PORT, TAILSCALE_PEER, Address
 from outputs.tv_site import H264
 
@@ -23,12 +23,13 @@ class ReceiverTest(unittest.TestCase):
         make(work / "Media/Ferry (2019).mp4", ["testsrc=s=160x90:r=2:d=10"], H264)
         subprocess.run(["ip", "address", "add", TAILSCALE_PEER, "dev", "lo", "scope", "link"],
                        check=True)
-        home = self.enterContext(Home(work, "--lan", "127.0.0.1", "--lan-host", "127.0.0.1"))
-        (film,) = wait_for("the film", lambda: home.run("library", "search", "Ferry")["items"])
-        path = f"/api/v1/homes/{home.run('homes')['homes'][0]['id']}/items/{film['id']}/playback"
+        home = self.enterContext(
+            Home.standalone(work, "--lan", "127.0.0.1", "--lan-host", "127.0.0.1"))
+        (film,) = wait_for("the film", lambda: home.ask("library", "search", "Ferry")["items"])
+        path = f"/api/v1/homes/{home.ask('homes')['homes'][0]['id']}/items/{film['id']}/playback"
         for host, source in (("attic.local", "127.0.0.1"), ("100.64.0.1", TAILSCALE_PEER)):
             phone = Address(LAN_PORT, {"Hearth-Page": "1", "Host": f"{host}:{LAN_PORT}"}, source)
-            invitation = {"invitation": token_in(home.run("login", "invite")["url"])}
+            invitation = {"invitation": token_in(home.ask("login", "invite")["url"])}
             with phone.open("/api/v1/session", {}, "POST", invitation) as answer:
                 login = {"Cookie": answer.getheader("set-cookie").split(";")[0]}
             url = phone.json(path, login, "POST", WISH)["url"]

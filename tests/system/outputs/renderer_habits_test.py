@@ -7,8 +7,9 @@ import unittest
 
 from cluster import PROGRAM, wait_for
 from ffmpeg_tools import decode, pitch_of, probe, samples_of
+from harness import Home
 from outputs import upnp
-from outputs.dlna_site import Home, scanned_server, write_track
+from outputs.dlna_site import scanned_server, write_track
 from outputs.friends_lan import LanTest, ip
 from outputs.tv_site import FILES, GERMAN_HZ, ScriptedRenderer, make_library
 from suite import PATIENCE
@@ -22,7 +23,7 @@ class Habits(unittest.TestCase):
     def setUpClass(cls):
         work = pathlib.Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
         make_library(work / "Media")
-        cls.home = cls.enterClassContext(Home(work, "--dlna", "lo"))
+        cls.home = cls.enterClassContext(Home.standalone(work, "--dlna", "lo"))
         scanned_server(FILES)
 
     def renderer(self, *arguments, **named):
@@ -31,7 +32,7 @@ class Habits(unittest.TestCase):
         return self.device
 
     def hearth(self, *arguments):
-        return self.home.run(*arguments, "--on", self.device.udn[5:], "--interface", "lo")
+        return self.home.ask(*arguments, "--on", self.device.udn[5:], "--interface", "lo")
 
     def attempt(self, *arguments):
         command = [PROGRAM, *arguments, "--on", self.device.udn[5:], "--interface", "lo"]
@@ -120,10 +121,10 @@ class Habits(unittest.TestCase):
         leader = self.renderer("Den - Sonos One Media Renderer - RINCON_1", "Sonos One", mimes,
                                "RINCON_1_MR")
         leader.services.append("GroupRenderingControl")
-        listed = self.home.run("renderer", "ls", "--interface", "lo")["renderers"]
+        listed = self.home.ask("renderer", "ls", "--interface", "lo")["renderers"]
         self.assertEqual([each["name"] for each in listed], ["Den + Hall"])
         for title in ("Studio", "Voice"):
-            self.home.run("play", title, "--on", "hall", "--interface", "lo")
+            self.home.ask("play", title, "--on", "hall", "--interface", "lo")
             sound = probe(leader.body)["audio"]
             self.assertEqual((sound["codec_name"], sound["sample_rate"]), ("flac", "48000"))
         self.hearth("renderer", "volume", "20")
@@ -149,10 +150,10 @@ class TwoNetworks(LanTest):
                "addr add 192.168.7.2/24 dev lan0", "link set peer up", "link set lan0 up",
                "link set wlan0 down")
             write_track(self.work / "Media/One.mp3", TALB="Bridges")
-            home = self.enterContext(Home(self.work, "--dlna", "auto"))
-            wait_for("the scan", lambda: home.run("library", "ls", "--view", "albums")["items"],
+            home = self.enterContext(Home.standalone(self.work, "--dlna", "auto"))
+            wait_for("the scan", lambda: home.ask("library", "ls", "--view", "albums")["items"],
                      pause=0.3)
-            self.assertRegex(home.run("m3u", "Bridges")["url"], r"^http://192\.168\.7\.2:")
+            self.assertRegex(home.ask("m3u", "Bridges")["url"], r"^http://192\.168\.7\.2:")
 
 
 if __name__ == "__main__":

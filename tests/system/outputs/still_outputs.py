@@ -1,7 +1,7 @@
 """A screen and a renderer whose clocks only a test moves."""
 
 from cluster import wait_for
-from outputs.screen_test import Page
+from outputs.screen_site import Page
 from outputs.tv_site import ScriptedRenderer
 
 

@@ -5,7 +5,7 @@ import unittest
 from cluster import wait_for
 from ffmpeg_tools import make
 from outputs.household_tv_site import HouseholdTvSite, make_library
-from outputs.screen_test import ABILITIES, Page
+from outputs.screen_site import ABILITIES, Page
 from outputs.tv_site import H264
 
 
@@ -42,7 +42,7 @@ class TvProgressTest(HouseholdTvSite):
 
     def new_phone(self, name):
         person = f"{name} {self._testMethodName[-30:]}"
-        self.home.run("person", "add", person, "--folder", self.work / "Media/Open")
+        self.home.ask("person", "add", person, "--folder", self.work / "Media/Open")
         return self.sign_in("--person", person)
 
     def episodes(self, series):

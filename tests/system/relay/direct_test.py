@@ -6,28 +6,20 @@ import os
 import pathlib
 import random
 import signal
-import socket
-import subprocess
 import tempfile
 import unittest
 import urllib.parse
 
 from clocks import Clocks
 from cluster import Cluster, in_background, measured, padded_film, wait_for
+from relay.lan_interface import add_lan_interface
 from suite import long_only
 
 MIB = 1 << 20
 
 
 def setUpModule():
-    """Loopback is never a direct path, so the test's own network namespace gets an interface."""
-    if [name for _, name in socket.if_nameindex()] != ["lo"]:
-        raise unittest.SkipTest("it needs a network namespace of its own")
-    subprocess.run(["ip", "-batch", "-"], check=True, text=True, input="""
-        link add lan type veth peer name switch
-        address add 192.168.77.1/24 dev lan
-        link set switch up
-        link set lan up""")
+    add_lan_interface()
 
 
 class DirectTest(unittest.TestCase):

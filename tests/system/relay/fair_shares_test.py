@@ -13,8 +13,8 @@ import urllib.parse
 
 from cluster import (FILMS, PROGRAM, Cluster, EdgeCluster, https_connection, measured, padded_film,
                      wait_for)
-from servers.fleet_test import FleetCase
-from servers.paired_household import Household
+from harness import Household
+from servers.fleet_site import FleetCase
 from suite import PATIENCE, long_only
 
 FILM_MIB = 96
@@ -75,9 +75,9 @@ def film_folder(test):
 @long_only  # The unit tests of fair shares have the division among accounts.
 class TwoHouseholdsTest(FleetCase):
     def household(self, name, media):
-        household = Household(self.site.work / name, self.site.root, media)
+        household = Household(self.site.work / name, self.site.root / "invitation", media)
         household.environment["HEARTH_HOME__DIRECT"] = "off"
-        self.addCleanup(household.close)
+        self.addCleanup(household.stop)
         household.join()
         film = wait_for("the film", lambda: household.find("colours") or household.find("big"),
                         pause=0.3)

@@ -16,7 +16,6 @@ from clocks import Clocks
 from cluster import MEDIA, padded_film, wait_for
 from outputs import upnp
 from outputs.friends_lan import LAPTOP, PHONE, TV, LanTest, ip
-from servers.serve_test import Machine
 from suite import IS_LONG, PATIENCE
 
 MIB = 1 << 20
@@ -46,9 +45,8 @@ def shown(machine, *command):
 @unittest.skipUnless(shutil.which("nft"), "the firewalls need nft")
 class OfflineLanTest(LanTest):
     def machine(self, name):
-        machine = Machine(self.work / name)
+        machine = super().machine(name)
         machine.environment.update(self.clocks.environment)
-        self.addCleanup(machine.stop)
         return machine
 
     def start_server(self):

@@ -23,12 +23,7 @@ class ParkingCase(unittest.TestCase):
         self.film = padded_film(self.work / "media/Big.mp4", 4).read_bytes()
         self.cluster = cluster = kind([self.work / "media"], regions="eu,us")
         self.addCleanup(cluster.close)
-        cluster.start()
-
-        def is_scanned():
-            scan = cluster.home()["scan"]
-            return scan["state"] == "idle" and scan["done"] > 0
-        wait_for("the scan", is_scanned, pause=0.2)
+        cluster.start().scanned(1)
 
     def all(self, role):
         return [each for each in self.cluster.ready["processes"] if each["role"] == role]

@@ -10,7 +10,7 @@ import subprocess
 
 from cluster import wait_for
 from ffmpeg_tools import make
-from home.https_site import plain_request
+from harness import plain_request
 from releases.compat_family import HOME_PORT, LAN_PORT, FamilySite
 from releases.compat_served import unsigned
 

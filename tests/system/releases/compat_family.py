@@ -8,7 +8,7 @@ import os
 
 from cluster import sha256, wait_for
 from ffmpeg_tools import make
-from home.https_site import plain_request
+from harness import plain_request
 from releases.compat_served import ServedSite, unsigned
 from releases.compat_site import HTTP
 

@@ -7,7 +7,6 @@ import json
 import os
 import shutil
 
-from cluster import wait_for
 from ffmpeg_tools import make
 from releases.compat_family import HOME_PATH, HOME_PORT, FamilySite
 from releases.compat_served import unsigned
@@ -57,10 +56,7 @@ class HeirsSite(FamilySite):
 
     def rescan(self):
         run = self.ask("rescan", "POST")["run"]
-        wait_for(
-            "the scan",
-            lambda: (scan := self.ask("scan"))["state"] == "idle" and scan["finished"] >= run,
-        )
+        self.settle(lambda: self.ask("scan"), run=run)
 
     def add(self, path, options=""):
         number = len(list(self.folder.glob("media/**/*.*")))

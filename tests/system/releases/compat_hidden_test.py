@@ -2,12 +2,12 @@
 
 import unittest
 
-from releases import compat_private_test
+from releases import compat_cases
+from releases.compat_cases import restore
 from releases.compat_hidden import MARKER, SHOWN, UNWANTED, HiddenSite
-from releases.compat_test import restore
 
 
-class HiddenFolderTest(compat_private_test.PrivateFolderTest):
+class HiddenFolderTest(compat_cases.PrivateFolderCases):
     release, make_site = "c8f1df08", HiddenSite
 
     def test_a_link_leaves_out_what_another_program_hides(self) -> None:
@@ -22,7 +22,7 @@ class HiddenBackupTest(HiddenFolderTest):
         restore(cls.site)
 
 
-class ChangesAfterUpgradeTest(compat_private_test.ChangesAfterUpgradeTest):
+class ChangesAfterUpgradeTest(compat_cases.HistoryChangesCases):
     release, make_site = "c8f1df08", HiddenSite
 
     def test_a_hidden_song_returns_with_its_rating(self) -> None:

@@ -6,7 +6,7 @@ Only commands, flags and routes of commit 8bcf09d5 are used.
 import json
 from typing import Any
 
-from access.link_place_test import make_trip
+from access.placed_media import make_trip
 from ffmpeg_tools import make
 from releases.compat_family import HOME_PORT
 from releases.compat_links import SINGLE, SONGS, LinksSite

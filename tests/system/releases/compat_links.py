@@ -14,7 +14,7 @@ from typing import Any
 
 from cluster import sha256
 from ffmpeg_tools import make
-from home.https_site import plain_request
+from harness import plain_request
 from releases.compat_collector import CollectorSite
 from releases.compat_family import HOME_PATH, HOME_PORT, LAN_PORT
 from releases.compat_heirs import HeirsSite

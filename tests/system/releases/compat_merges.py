@@ -21,7 +21,7 @@ class MergedByUpgradeTest(MergeSite):
 
     def upgrade(self):
         self.pc.program = PROGRAM
-        self.pc.up().scanned().rescan()
+        self.pc.up().settle().rescan()
 
     def test_marks_and_links_of_both_spellings_stay(self):
         songs = {"Tide/1.flac": (PLAIN, "Wink-12"), "Tide/2.flac": (CURLY, "Wink-12"),
@@ -46,7 +46,7 @@ class MergedByUpgradeTest(MergeSite):
                                   for x in self.titled(view, start)], [(True, rating)], view)
             for path, link in links.items():
                 self.assert_gives(link, path)
-            self.pc.up().scanned()
+            self.pc.up().settle()
 
     def test_hard_links_become_one_and_only_misread_files_are_read_again(self):
         seeded = self.add(SEEDED.format(1))

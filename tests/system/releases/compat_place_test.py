@@ -3,12 +3,12 @@
 import unittest
 import urllib.parse
 
-from access.link_place_test import make_trip, tells_place
-from home.https_site import plain_request
+from access.placed_media import make_trip, tells_place
+from harness import plain_request
+from releases.compat_cases import unpacked
 from releases.compat_family import HOME_PORT
 from releases.compat_history import HistorySite
 from releases.compat_links import CHOSEN
-from releases.compat_test import unpacked
 
 
 class StoredLinksTest(unittest.TestCase):

@@ -7,7 +7,7 @@ from typing import Any
 
 from cluster import wait_for
 from outputs.household_tv_site import Address
-from outputs.screen_test import Page
+from outputs.screen_site import Page
 from releases.compat_family import LAN_PORT
 from releases.compat_history import HistorySite
 from releases.compat_links import EPISODES, VIDEO

@@ -14,9 +14,10 @@ import urllib.parse
 
 from cluster import PROGRAM, sha256, wait_for
 from ffmpeg_tools import make
-from home.https_site import make_certificate, plain_request
+from harness import plain_request
+from home.https_site import make_certificate
 from library.music.subsonic_site import App
-from releases.compat_site import DAY, HTTP, Site, without
+from releases.compat_site import DAY, HTTP, VersionedSite, without
 from suite import PATIENCE
 
 # The ports are fixed because the stored invitation, permit and certificate state name them.
@@ -50,7 +51,7 @@ def unsigned(node):
     return True if is_signed else node
 
 
-class ServedSite(Site):
+class ServedSite(VersionedSite):
     """`credentials` maps "KIND NAME" to what a browser, a link's holder or an app keeps."""
 
     def __init__(self, work, program):

@@ -12,7 +12,7 @@ import signal
 import struct
 import subprocess
 
-from cluster import MEDIA, sha256, wait_for
+from cluster import MEDIA, PROGRAM, settle, sha256, wait_for, work_pending
 from suite import PATIENCE
 
 ROLES = ("directory", "super-peer", "home", "gateway", "client", "up")
@@ -70,7 +70,7 @@ def known_part(actual, expected):
     return actual
 
 
-class Site:
+class VersionedSite:
     """Keeps data folders in `work`/site. `programs` maps each role to the program that runs it."""
 
     def __init__(self, work, program):
@@ -78,6 +78,7 @@ class Site:
         self.folder.mkdir()
         self.programs = dict.fromkeys(ROLES, program)
         self.processes = {}
+        self.has_gauge = True  # Whether HEARTH_PROGRAM has it. An earlier release does not.
         self.environment = {"PATH": os.environ["PATH"], "HOME": str(work),
                             "XDG_RUNTIME_DIR": str(work / "run")}
 
@@ -213,13 +214,24 @@ class Site:
         (share,) = self.person("ann", "share", "ls")["given"]
         self.person("ann", "share", "revoke", share["number"])
 
+    def settle(self, read_scan, name="home", run=1):
+        """Waits for the library of the process `name`."""
+        admin = self.folder / ("up/home" if name == "up" else name) / "admin"
+        has_gauge = self.has_gauge and self.processes[name].args[0] == PROGRAM
+        settle(read_scan, gauge=(lambda: work_pending(admin.read_text())) if has_gauge else None,
+               run=run)
+
     def scanned(self, gateway):
-        """Waits until the gateway's only home is online and idle, and returns it."""
-        def idle_home():
+        """Waits until the gateway's only home is online and has settled, and returns it."""
+        def read_scan():
+            nonlocal home
             homes = json.loads(self.through(gateway, "homes", "--json", check=False) or "{}")
-            return next((home for home in homes.get("homes", [])
-                         if home["online"] and home["scan"]["state"] == "idle"), None)
-        return wait_for(f"a home at {gateway}", idle_home, pause=0.3)
+            home = next((each for each in homes.get("homes", []) if each["online"]), None)
+            return home and home["scan"]
+
+        home = None
+        self.settle(read_scan, "up" if gateway == "up" else "home", run=0)
+        return home
 
     def library(self, gateway):
         """Lists every item, with a digest of the bytes that the gateway delivers for it."""

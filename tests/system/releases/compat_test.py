@@ -1,41 +1,16 @@
 """Today's program opens the data folders that the released commits wrote."""
 
-import contextlib
 import json
-import pathlib
-import shutil
-import subprocess
-import tempfile
-import time
 import unittest
 
-from cluster import PROGRAM, sha256, wait_for
+from cluster import sha256
+from releases.compat_cases import FoldersTest, restore, unpacked
 from releases.compat_collector import CAN_MOUNT, DISK, CollectorSite
 from releases.compat_family import HOME_PORT, FamilySite
 from releases.compat_heirs import LATE_PLAY, REPLACED, HeirsSite
 from releases.compat_served import REFUSALS, ServedSite
-from releases.compat_site import GOLDEN, HOUSEHOLDS, SERVERS, Site, corrected, known_part
+from releases.compat_site import HOUSEHOLDS, SERVERS, VersionedSite, known_part
 from suite import long_only
-
-
-@contextlib.contextmanager
-def unpacked(release, make_site, *tar_flags):
-    """Yields the site of a release, and what that release reported from it."""
-    with tempfile.TemporaryDirectory() as work, make_site(pathlib.Path(work), PROGRAM) as site:
-        subprocess.run(["tar", "-xf", GOLDEN / f"{release}.tar.xz", "-C", work, *tar_flags],
-                       check=True)
-        recorded = json.loads((GOLDEN / f"{release}.json").read_bytes(), object_hook=corrected)
-        if "writtenAt" in recorded:
-            site.credentials = recorded["credentials"]
-            # Logins, links and certificates expire, so the programs resume a minute after they
-            # stopped.
-            site.shift_clock(recorded["writtenAt"] + 60 - time.time())
-        yield site, recorded
-
-
-def restore(site):
-    shutil.rmtree(site.folder / "home")
-    site.run("home", "backup", "restore", "home.hearth-backup", "--keep-access", "--data", "home")
 
 
 def start_served(site):
@@ -44,16 +19,9 @@ def start_served(site):
     site.wait_until_reachable()
 
 
-class FoldersTest(unittest.TestCase):
-    maxDiff = None
-
-    def assert_recorded(self, key, actual):
-        self.assertEqual(known_part(actual, self.recorded[key]), self.recorded[key])
-
-
 class OldFoldersTest(FoldersTest):
     def setUp(self):
-        self.site, self.recorded = self.enterContext(unpacked("87576f2", Site, "--touch"))
+        self.site, self.recorded = self.enterContext(unpacked("87576f2", VersionedSite, "--touch"))
 
     def test_servers_and_households_keep_their_content_and_accept_changes(self):
         site = self.site
@@ -262,7 +230,7 @@ class FamilyImportTest(OwnersData, FamilyTest):
                    "--admin", "127.0.0.1:0", "--media", site.folder / "media")
         site.logged("fresh", r"scan\.finished")
         site.home = json.loads(site.local("fresh", HOME_PORT, "homes"))["homes"][0]["id"]
-        wait_for("the scan", lambda: cls.ask("scan")["state"] == "idle")
+        site.settle(lambda: cls.ask("scan"), "fresh")
         cls.imported = json.loads(site.run(
             "client", "personal", "import", "personal.json", "--json",
             "--to", f"http://127.0.0.1:{HOME_PORT}", "--token-file", "fresh/token"))

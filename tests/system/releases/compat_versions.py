@@ -20,8 +20,8 @@ from outputs.friends_lan import ip
 from outputs.tv_site import ScriptedRenderer
 from releases.compat_collector import CollectorSite
 from releases.compat_merges import MergedByUpgradeTest  # noqa: F401 (unittest finds it here)
-from releases.compat_site import (GOLDEN, HOUSEHOLDS, HTTP, ROLES, SERVERS, Site, corrected,
-                                  known_part)
+from releases.compat_site import (GOLDEN, HOUSEHOLDS, HTTP, ROLES, SERVERS, VersionedSite,
+                                  corrected, known_part)
 from servers.root_site import RootSite
 from suite import PATIENCE
 
@@ -67,7 +67,7 @@ class MixedVersionsTest(unittest.TestCase):
     def play(self, old):
         """Founds, pairs, shares, revokes and plays, with the old program in the roles `old`."""
         work = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
-        site = self.enterContext(Site(work, PROGRAM))
+        site = self.enterContext(VersionedSite(work, PROGRAM))
         site.programs.update(dict.fromkeys(old, OLD_PROGRAM))
         site.found()
         site.sign()  # The servers hand this list to the households.

@@ -17,7 +17,7 @@ from releases.compat_history import HistorySite
 from releases.compat_links import CHOSEN, HEIRS, LinksSite
 from releases.compat_private import PrivateSite
 from releases.compat_served import ServedSite
-from releases.compat_site import DAY, HOUSEHOLDS, SERVERS, Site
+from releases.compat_site import DAY, HOUSEHOLDS, SERVERS, VersionedSite
 
 
 def anonymous(member):
@@ -83,7 +83,7 @@ def uncompressed(file):
     return b"".join(key + value for _, key, value in read_entries(file))
 
 
-LAYOUTS = {"founded": (Site, record_founded), "served": (ServedSite, record_served),
+LAYOUTS = {"founded": (VersionedSite, record_founded), "served": (ServedSite, record_served),
            "family": (FamilySite, record_family), "collector": (CollectorSite, record_family),
            "heirs": (HeirsSite, record_heirs), "links": (LinksSite, record_links),
            "history": (HistorySite, record_links), "private": (PrivateSite, record_links),
@@ -93,6 +93,7 @@ LAYOUTS = {"founded": (Site, record_founded), "served": (ServedSite, record_serv
 def write(layout, stem):
     make_site, record = LAYOUTS[layout]
     with tempfile.TemporaryDirectory() as work, make_site(pathlib.Path(work), PROGRAM) as site:
+        site.has_gauge = False  # HEARTH_PROGRAM is the program of a release.
         content = record(site)
         for file in site.folder.rglob("*"):
             assert not file.is_file() or work.encode() not in uncompressed(file), file

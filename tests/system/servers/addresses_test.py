@@ -9,7 +9,7 @@ import sys
 import unittest
 
 from cluster import free_port, timed, wait_for
-from directory import founding_test
+from directory.founding_site import FoundedCluster, FoundingCase, Node
 
 SILENT = "2001:db8::2"
 NAME = "server.test"
@@ -30,7 +30,7 @@ def break_ipv6(work):
     subprocess.run(["mount", "--bind", work / "hosts", "/etc/hosts"], check=True)
 
 
-class WildcardNode(founding_test.Node):
+class WildcardNode(Node):
     """Listens on [::], and is listed under the silent address first and NAME second."""
 
     def block(self):
@@ -44,15 +44,9 @@ class WildcardNode(founding_test.Node):
 
 
 @unittest.skipUnless(INSIDE in os.environ, "needs namespaces, IPv6 and /etc/hosts")
-class AddressesTest(unittest.TestCase):
-    as_person = founding_test.FoundingTest.as_person
-    admit = founding_test.FoundingTest.admit
-    make_household = founding_test.FoundingTest.make_household
-    api = founding_test.FoundingTest.api
-    plays = founding_test.FoundingTest.plays
-
+class AddressesTest(FoundingCase):
     def setUp(self):
-        self.site = founding_test.Site()
+        self.site = FoundedCluster()
         self.addCleanup(self.site.close)
         break_ipv6(self.site.work)
         self.site.run("cluster", "init", "broken-ipv6", "--out", self.site.root)

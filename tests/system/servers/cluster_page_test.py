@@ -14,7 +14,7 @@ import unittest
 import urllib.parse
 
 from cluster import FILMS, PROGRAM, Cluster, EdgeCluster, padded_film, timed, wait_for
-from servers.serve_test import Machine
+from harness import Machine
 from suite import PATIENCE
 
 KILL = "/api/demo/servers/super-peer-us/kill"

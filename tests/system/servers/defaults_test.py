@@ -3,17 +3,15 @@
 import datetime
 import json
 import os
-import pathlib
 import shutil
 import socket
 import subprocess
 import sys
-import tempfile
 import unittest
 from concurrent.futures import ThreadPoolExecutor
 
 from cluster import ALBUM, wait_for
-from servers.serve_test import CONFLICT, OK, USAGE, Machine
+from harness import CONFLICT, OK, USAGE, Site
 
 FIRST, SECOND = "127.0.0.1:21000", "127.0.0.2:21100"
 PROMPT_EVENTS = {"HEARTH_EVENTS__FLUSH_INTERVAL": "1s"}
@@ -34,16 +32,14 @@ def contents(folder):
     return {path: path.is_file() and hash(path.read_bytes()) for path in folder.rglob("*")}
 
 
-class Site(unittest.TestCase):
+class TwoServers(Site):
     def setUp(self):
-        self.work = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory(prefix="hearth-")))
         self.store = self.work / "store"
         self.first, self.second = self.machine("first"), self.machine("second")
 
     def machine(self, name):
-        machine = Machine(self.work / name)
+        machine = super().machine(name)
         machine.environment.update(PROMPT_EVENTS)
-        self.addCleanup(machine.stop)
         return machine
 
     def found(self, *flags):
@@ -57,7 +53,7 @@ class Site(unittest.TestCase):
         self.second.said("Hearth serves")
 
 
-class RetentionTest(Site):
+class RetentionTest(TwoServers):
     def plant(self, days):
         day = datetime.datetime.now(datetime.UTC).date() - datetime.timedelta(days)
         path = self.store / f"events/day={day}/region=eu/{'0' * 16}-1-1-1-{'0' * 32}.ndjson.gz"
@@ -107,7 +103,7 @@ class RetentionTest(Site):
         self.assertTrue(kept.exists())
 
 
-class StoreTest(Site):
+class StoreTest(TwoServers):
     def test_a_server_does_not_join_without_a_store(self):
         self.found()
         self.assertIn("--store", self.second.operate("serve", "--public", SECOND, "--join",
@@ -130,7 +126,7 @@ class StoreTest(Site):
         self.assertEqual({key: (self.store / key).read_bytes() for key in stored}, stored)
 
 
-class ScriptTest(Site):
+class ScriptTest(TwoServers):
     def is_drained(self, server):
         return '"draining":true' in server.attempt(
             "node", "status", "--json", "--data", server.data).stdout.replace(" ", "")
@@ -169,7 +165,7 @@ class ScriptTest(Site):
         self.assertEqual(json.loads(left)["servers"], [FIRST])
 
 
-class RefusedStartTest(Site):
+class RefusedStartTest(TwoServers):
     def assert_refused(self, machine, *arguments, code):
         before = machine.data.exists() and contents(machine.data)
         machine.operate(*arguments, code=code)
@@ -224,7 +220,7 @@ class RefusedStartTest(Site):
             refuse("serve", code=CONFLICT)
 
 
-class DrillTest(Site):
+class DrillTest(TwoServers):
     def test_a_drill_without_objectives_holds_only_if_its_steady_state_returns(self):
         def run(ends_after):
             (self.work / "drill.toml").write_text(DRILL % ends_after)

@@ -5,7 +5,7 @@ import shutil
 import unittest
 
 from cluster import wait_for
-from servers.fleet_test import FleetCase
+from servers.fleet_site import FleetCase
 
 PROOF_TIMEOUT_S = 25
 

@@ -13,72 +13,14 @@ import unittest
 import urllib.error
 import urllib.request
 
-from clocks import Clocks
 from cluster import free_port, in_background, measured, padded_film, timed, wait_for
-from directory.founding_test import AUTH, CONFLICT, USAGE, Site
-from servers.paired_household import Household
+from directory.founding_site import FoundedCluster
+from harness import AUTH, CONFLICT, USAGE, Household
+from servers.fleet_site import LINGER_S, FleetCase
 from suite import PATIENCE, long_only
 
-LINGER_S = 15  # How long an idle edge stays after SIGTERM.
 NO_EXIT_FOR_S = 1
 VIEWER_PAUSE_S = 0.25
-
-
-class FleetCase(unittest.TestCase):
-    def found(self, regions, *flags):
-        """Each directory has a token of its own, so a test chooses where a member joins."""
-        self.site = Site()
-        self.addCleanup(self.close)
-        self.clocks = Clocks(self.site.work)
-        self.site.environment.update(self.clocks.environment)
-        self.site.run("cluster", "init", "fleet", "--out", self.site.root, "--groups", "2")
-        self.directories = [self.site.node("directory", f"directory-{each}", each)
-                            for each in regions]
-        self.blocks = [node.block() for node in self.directories]
-        self.sign("--delegate")
-        self.tokens = [secrets.token_hex(32) for _ in regions]
-        for node, token in zip(self.directories, self.tokens, strict=True):
-            node.take_files()
-            (node.place / "token").write_text(f"# since today\r\n{token}\r\n")
-            node.start("--join-token-file", node.place / "token", *flags)
-        for node in self.directories:
-            node.ready()
-
-    def close(self):
-        for node in self.site.nodes:
-            if node.process:
-                node.process.kill()
-                node.process.wait()
-        self.site.close()
-
-    def sign(self, *flags):
-        nodes = self.site.root / "nodes.toml"
-        nodes.write_text("\n".join(self.blocks))
-        self.site.run("cluster", "sign", nodes, "--root", self.site.root / "root-1.key",
-                      "--invite-file", self.site.root / "invitation", *flags)
-
-    def member(self, name, token=None, role="super-peer"):
-        node = self.site.node(role, name, "eu")
-        node.take_files()
-        (node.place / "token").write_text(token or self.tokens[0])
-        node.flags = ["--join-token-file", node.place / "token"]
-        node.flags += ["--public", "127.0.0.1"] if role == "super-peer" else [
-            "--domain", "homes.test", "--listen", f"127.0.0.1:{node.control}"]
-        return node
-
-    def join(self, name, *flags, **more):
-        node = self.member(name, **more)
-        return node.start(*node.flags, *flags)
-
-    def listed(self, directory):
-        shown = json.loads(self.site.run("cluster", "nodes", directory.data, "--json").stdout)
-        return {node["control"][0] for node in shown["nodes"] if node["role"] == "super-peer"}
-
-    def wait_listed(self, members):
-        wanted = {f"127.0.0.1:{node.control}" for node in members}
-        wait_for(f"{len(wanted)} super-peers at every directory", lambda: all(
-            node.metric("hearth_servers_connected") == len(wanted) + len(self.directories) - 1
-            and self.listed(node) == wanted for node in self.directories), pause=0.5)
 
 
 def readiness(node):
@@ -210,9 +152,9 @@ class StreamTest(FleetCase):
         media = self.site.work / "media"
         media.mkdir()
         film = padded_film(media / "Long.mp4", 192)
-        household = Household(self.site.work / "ann", self.site.root, media)
+        household = Household(self.site.work / "ann", self.site.root / "invitation", media)
         household.environment.update(self.clocks.environment)
-        self.addCleanup(household.close)
+        self.addCleanup(household.stop)
         household.join()
         item = wait_for("the film", lambda: household.find("colours"), pause=0.5)
 
@@ -271,7 +213,7 @@ class StreamTest(FleetCase):
 class InventoryTest(unittest.TestCase):
     def test_the_inventory_for_kubectl_can_run_the_drill_of_the_manual(self):
         source = pathlib.Path(__file__).resolve().parents[3]
-        site = Site()
+        site = FoundedCluster()
         self.addCleanup(site.close)
         drill = site.work / "region-loss.toml"
         manual = (source / "docs/drills/deployed.md").read_text()

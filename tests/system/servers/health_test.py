@@ -1,30 +1,18 @@
 """`hearth doctor`, checks, logs and metrics, while one thing at a time is broken."""
 
-import http.client
 import json
 import os
 import pathlib
 import shutil
 import signal
-import tempfile
 import unittest
 
 from cluster import FILMS, Cluster, wait_for
-from directory.founding_test import Site
-from servers.serve_test import Machine
-from suite import PATIENCE
+from directory.founding_site import FoundedCluster
+from harness import DEGRADED, OK, Machine, Site
+from servers.admin_port import admin
 
-OK, FAILED, DEGRADED = 0, 1, 7
-
-
-def admin(data, path):
-    """Status and body from the admin port of the process in `data`."""
-    connection = http.client.HTTPConnection((data / "admin").read_text(), timeout=PATIENCE)
-    connection.request("GET", path)
-    answer = connection.getresponse()
-    body = answer.read().decode()
-    connection.close()
-    return answer.status, body
+FAILED = 1
 
 
 def eventually(ask, *words):
@@ -41,17 +29,14 @@ def eventually(ask, *words):
     return said[-1]
 
 
-class DoctorTest(unittest.TestCase):
+class DoctorTest(Site):
     def setUp(self):
-        self.work = pathlib.Path(tempfile.mkdtemp(prefix="hearth-"))
-        self.addCleanup(shutil.rmtree, self.work, ignore_errors=True)
         self.server, self.home, self.laptop = map(self.machine, ("server", "home", "laptop"))
         self.media = self.work / "media"
 
     def machine(self, name):
-        machine = Machine(self.work / name)
+        machine = super().machine(name)
         machine.data = machine.folder / "custom"
-        self.addCleanup(machine.stop)
         return machine
 
     def assert_broken(self, machine, step, words, *flags):
@@ -164,7 +149,7 @@ class DoctorTest(unittest.TestCase):
 
 class OperatorTest(unittest.TestCase):
     def setUp(self):
-        self.site = Site()
+        self.site = FoundedCluster()
         self.addCleanup(self.site.close)
         self.operator = Machine(self.site.work / "operator")
 

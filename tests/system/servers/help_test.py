@@ -8,7 +8,7 @@ import tempfile
 import unittest
 
 from cluster import PROGRAM
-from servers.serve_test import Machine
+from harness import Machine
 
 sys.path.append(str(pathlib.Path(__file__).parents[3] / "deploy/manual"))
 from command_tree import output_of, read_commands

@@ -8,8 +8,8 @@ import socket
 import unittest
 
 from cluster import wait_for
+from harness import AUTH, CONFLICT, USAGE
 from servers.root_site import RootSite
-from servers.serve_test import AUTH, CONFLICT, USAGE
 
 SECOND, THIRD = "127.0.0.2:21100", "127.0.0.3:21200"
 NOBODY = 65534

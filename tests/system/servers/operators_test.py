@@ -16,8 +16,9 @@ import unittest
 
 from clocks import Clocks
 from cluster import PROGRAM, wait_for
-from directory.founding_test import CONFLICT, USAGE, Site
-from servers.health_test import admin
+from directory.founding_site import FoundedCluster
+from harness import CONFLICT, USAGE
+from servers.admin_port import admin
 from suite import PATIENCE, POLL_S
 
 NOT_FOUND, TRY_AGAIN = 3, 75
@@ -40,7 +41,7 @@ class Service:
     """Three directories that were founded by hand. `voters` is what the operators have named."""
 
     def __init__(self, case, *flags):
-        self.case, self.site = case, Site()
+        self.case, self.site = case, FoundedCluster()
         case.addCleanup(self.site.close)
         self.site.run("cluster", "init", "two", "--out", self.site.root, "--groups", "3")
         self.voters = [self.create() for _ in range(3)]

@@ -13,7 +13,8 @@ import time
 import unittest
 
 from cluster import FILMS, ClusterTest, wait_for
-from servers.health_test import DEGRADED, admin
+from harness import DEGRADED
+from servers.admin_port import admin
 from suite import PATIENCE
 
 HERD = 600

@@ -10,7 +10,7 @@ import tempfile
 import unittest
 
 from cluster import ALBUM, free_port, wait_for
-from servers.serve_test import DEGRADED, OK, Machine
+from harness import DEGRADED, OK, Machine
 
 
 @unittest.skipUnless("HEARTH_OWN_MOUNTS" in os.environ, "may not mount")

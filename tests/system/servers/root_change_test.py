@@ -6,8 +6,8 @@ import shutil
 import unittest
 
 from cluster import wait_for
+from harness import AUTH, CONFLICT, DEGRADED, OK, USAGE
 from servers.root_site import ADDRESS, FIRST_SERIAL, RootSite
-from servers.serve_test import AUTH, CONFLICT, DEGRADED, OK, USAGE
 
 
 class RootChangeTest(RootSite):

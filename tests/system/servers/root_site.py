@@ -2,34 +2,24 @@
 
 import json
 import os
-import pathlib
 import shutil
 import subprocess
-import tempfile
-import unittest
 
 from cluster import ALBUM, PROGRAM, wait_for
-from servers.serve_test import OK, Machine
+from harness import OK, Site
 from suite import PATIENCE
 
 ADDRESS = "localhost:21000"
 FIRST_SERIAL = 10**12  # Of the lists after one change.
 
 
-class RootSite(unittest.TestCase):
+class RootSite(Site):
     def setUp(self):
-        self.work = pathlib.Path(tempfile.mkdtemp(prefix="hearth-"))
-        self.addCleanup(shutil.rmtree, self.work, ignore_errors=True)
         self.server = self.machine("server")
         self.invitation = self.server.start("serve", "--public", ADDRESS,
                                             until=r"hearth://\S+").group()
         for name in ("root-1.key", "root-2.key"):
             shutil.move(self.server.data / name, self.work)
-
-    def machine(self, name):
-        machine = Machine(self.work / name)
-        self.addCleanup(machine.stop)
-        return machine
 
     def home(self, name, program=PROGRAM):
         home = self.machine(name)

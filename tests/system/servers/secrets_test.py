@@ -9,7 +9,7 @@ import tempfile
 import unittest
 
 from cluster import ALBUM, MEDIA, Cluster, media_files, wait_for
-from directory.accounts_test import OK, Person, Waiting
+from people import OK, Person, Waiting
 from suite import PATIENCE, sweep
 
 IDENTITY_BEFORE_SEEDS = 12  # Bytes of magic, version and zeros.

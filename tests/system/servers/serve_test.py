@@ -1,124 +1,16 @@
 """`hearth serve`: invitations, further servers, and households that follow by themselves."""
 
 import json
-import os
-import pathlib
 import re
 import shutil
 import socket
-import subprocess
-import tempfile
 import time
 import unittest
 
-from cluster import ALBUM, PROGRAM, wait_for
-from suite import PATIENCE, long_only
-from terminal_log import TerminalProcess
-
-OK, USAGE, NOT_FOUND, CONFLICT, AUTH, UNREACHABLE, DEGRADED = 0, 2, 3, 4, 5, 6, 7
-
-
-class Machine:
-    """A user with folders of their own, who runs one long-lived process and any commands."""
-
-    def __init__(self, folder):
-        folder.mkdir()
-        self.folder = folder
-        self.data = folder / ".local/share/hearth/server"
-        self.environment = {"PATH": os.environ["PATH"], "HOME": str(folder),
-                            "XDG_RUNTIME_DIR": str(folder / "run")}
-        self.process, self.program = None, PROGRAM
-
-    def attempt(self, *arguments):
-        return subprocess.run([PROGRAM, *map(str, arguments)], env=self.environment,
-                              timeout=PATIENCE, cwd=self.folder, capture_output=True,
-                              stdin=subprocess.DEVNULL, check=False, text=True)
-
-    def run(self, *arguments, code=OK):
-        ended = self.attempt(*arguments)
-        if ended.returncode != code:
-            raise AssertionError(f"{arguments}: {ended.returncode} {ended.stdout}{ended.stderr}")
-        return (ended.stdout if code == OK else ended.stderr).strip()
-
-    def operate(self, *arguments, code=OK):
-        return self.run(*arguments, "--data", self.data, code=code)
-
-    def start(self, *arguments, until, program=None):
-        (self.folder / "log").unlink(missing_ok=True)
-        self.process = TerminalProcess(
-            [program or self.program, *map(str, arguments), "--data", self.data],
-            self.folder / "log", env=self.environment)
-        return self.said(until)
-
-    def said(self, pattern):
-        def found():
-            log = (self.folder / "log").read_text()
-            if self.process.poll() is not None:
-                raise AssertionError(log)
-            return re.search(pattern, log)
-        return wait_for(pattern, found)
-
-    def await_roles(self):
-        """The roles start together, so each may have to dial the directory a second time."""
-        status = ("node", "status", "--json", "--data", self.data)
-        wait_for("roles that have found each other",
-                 lambda: json.loads(self.attempt(*status).stdout)["healthy"], pause=0.2)
-
-    def stop(self):
-        if self.process and self.process.poll() is None:
-            self.process.terminate()
-            self.process.wait(timeout=PATIENCE)
-
-
-class ServeSite(unittest.TestCase):
-    """One server, to which a test adds others and a household."""
-
-    def setUp(self):
-        self.work = pathlib.Path(tempfile.mkdtemp(prefix="hearth-"))
-        self.addCleanup(shutil.rmtree, self.work, ignore_errors=True)
-        self.server = self.machine("first")
-        self.invitation = self.server.start("serve", "--public", "localhost:21000",
-                                            until=r"hearth://\S+").group()
-
-    def machine(self, name):
-        machine = Machine(self.work / name)
-        self.addCleanup(machine.stop)
-        return machine
-
-    def sign_up(self, name, *flags, code=OK):
-        return self.machine(name).run("account", "create", name, "--recovery-key-file", "key",
-                                      *flags, code=code)
-
-    def household(self):
-        home, laptop = self.machine("home"), self.machine("laptop")
-        joining = ["--join", self.invitation, "--admin", "127.0.0.1:0"]
-        home.start("home", *joining, "--account", "ann", "--media", ALBUM, until="node.ready")
-        code = laptop.start("gateway", *joining, "--http", "127.0.0.1:0", until=r"code +(\S+)")
-        home.run("pair", code.group(1), "--yes")
-        self.assert_plays(laptop)
-        return home, laptop
-
-    def assert_plays(self, laptop):
-        def fetched():
-            found = laptop.attempt("library", "search", "tones", "dawn", "--json")
-            item = re.search(r'"id": ?"(\w+)"', found.stdout)
-            return item and laptop.attempt("get", item.group(1), "-o", "song").returncode == OK
-        wait_for("the laptop to play", fetched, pause=0.5)
-        song = laptop.folder / "song"
-        originals = (each for each in ALBUM.rglob("*") if each.is_file())
-        self.assertTrue(any(each.read_bytes() == song.read_bytes() for each in originals))
-        song.unlink()
-
-    def add_server(self, name, address, admitter, *flags):
-        server = self.machine(name)
-        request = server.start("serve", "--public", address, "--join", self.invitation,
-                               "--store", server.data / "store",
-                               until=r"cluster admit '(\S+)'").group(1)
-        self.assertIn("mistyped", admitter.operate("cluster", "admit", request[:-1], code=USAGE))
-        for _ in range(2):
-            self.assertIn(address, admitter.operate("cluster", "admit", request, *flags))
-            self.assertNotIn("partly", admitter.operate("cluster", "status"))
-        return server
+from cluster import wait_for
+from harness import AUTH, CONFLICT, DEGRADED, NOT_FOUND, OK, UNREACHABLE, USAGE
+from servers.serve_site import ServeSite
+from suite import long_only
 
 
 class ServeTest(ServeSite):
@@ -127,7 +19,7 @@ class ServeTest(ServeSite):
         self.assertIn("only by invitation", self.sign_up(
             "eve", "--cluster", self.server.data / "cluster.toml",
             "--node-list", self.server.data / "node_list", code=AUTH))
-        home, laptop = self.household()
+        home, laptop = self.home_and_laptop()
 
         replaced = self.server.operate("invite", "--replace")
         self.assertIn("was replaced", self.sign_up("late", "--join", self.invitation, code=AUTH))
@@ -141,7 +33,7 @@ class ServeTest(ServeSite):
         self.assert_plays(laptop)
 
     def test_a_revocation_returns_to_a_restored_server_with_its_time(self):
-        home, _ = self.household()
+        home, _ = self.home_and_laptop()
         self.server.stop()
         backup = shutil.copytree(self.server.data, self.work / "backup",
                                  ignore=shutil.ignore_patterns("*.sock"))
@@ -291,7 +183,7 @@ class ServeTest(ServeSite):
         self.assertIn("its edge does not run", checked.stdout)
 
     def test_households_follow_servers_that_come_and_go(self):
-        home, laptop = self.household()
+        home, laptop = self.home_and_laptop()
         laptop.stop()
         second = self.add_server("second", "localhost:21100", self.server)
         replaced = second.operate("invite", "--replace")

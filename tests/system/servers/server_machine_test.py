@@ -5,7 +5,6 @@ import contextlib
 import json
 import os
 import pathlib
-import shutil
 import socket
 import subprocess
 import sys
@@ -15,7 +14,7 @@ import unittest
 import urllib.request
 
 from cluster import wait_for
-from servers.serve_test import CONFLICT, DEGRADED, USAGE, Machine
+from harness import CONFLICT, DEGRADED, USAGE, Site
 from suite import PATIENCE
 
 DOMAIN = "homes.example.net"
@@ -47,7 +46,7 @@ def servers_reached():
 
 
 @unittest.skipUnless("HEARTH_OWN_MOUNTS" in os.environ, "it needs namespaces of its own")
-class ServerMachineTest(unittest.TestCase):
+class ServerMachineTest(Site):
     @classmethod
     def setUpClass(cls):
         """Packets for the public address go to a router that never answers."""
@@ -65,15 +64,8 @@ class ServerMachineTest(unittest.TestCase):
         threading.Thread(target=answer_names, args=(names,), daemon=True).start()
 
     def setUp(self):
-        self.work = pathlib.Path(tempfile.mkdtemp(prefix="hearth-"))
-        self.addCleanup(shutil.rmtree, self.work, ignore_errors=True)
         (self.etc / "hosts").write_text("127.0.0.1 localhost\n")
         self.server = self.machine("server")
-
-    def machine(self, name):
-        machine = Machine(self.work / name)
-        self.addCleanup(machine.stop)
-        return machine
 
     def serve(self, *flags):
         self.server.stop()

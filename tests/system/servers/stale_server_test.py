@@ -5,8 +5,8 @@ import shutil
 import unittest
 
 from cluster import wait_for
+from harness import CONFLICT
 from servers.root_site import ADDRESS, RootSite
-from servers.serve_test import CONFLICT
 
 DOMAIN = ("--domain", "homes.localhost", "--edge-port", "21443")
 

@@ -6,8 +6,7 @@ import tempfile
 import unittest
 
 from cluster import wait_for
-from home.https_site import plain_request
-from servers.serve_test import Machine
+from harness import Machine, plain_request
 
 USAGE, NOT_FOUND = 2, 3
 SERVE = ("serve", "--public", "localhost:21000")

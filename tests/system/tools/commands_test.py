@@ -1,4 +1,5 @@
-"""Every test in the tree belongs to `./dev test --all` or to `./dev test --long`."""
+"""Every test in the tree belongs to `./dev test --all` or to `./dev test --long`, and the
+Python tests are built on one harness."""
 
 import ast
 import json
@@ -108,6 +109,48 @@ class CommandsTest(unittest.TestCase):
                  *re.findall(r"\w+", " ".join(re.findall(r"(?m)\bimport (.*)", everything)))}
         self.assertEqual([path for path in sources("*.py") if "__main__" not in texts[path]
                           and path.stem not in (*named, "__init__")], [])
+
+
+class HarnessTest(unittest.TestCase):
+    maxDiff = None
+
+    @classmethod
+    def setUpClass(cls):
+        cls.nodes = [(str(path.relative_to(ROOT)), node)
+                     for path in (*sources("*.py"), *ROOT.glob("bench/**/*.py"))
+                     for node in ast.walk(ast.parse(path.read_text()))]
+
+    def test_no_file_imports_a_test(self):
+        """What two files need belongs in the harness, or in a plain module of their folder."""
+        imports = [(path, name) for path, node in self.nodes
+                   if isinstance(node, ast.Import | ast.ImportFrom)
+                   for name in (getattr(node, "module", None), *(each.name for each in node.names))]
+        self.assertEqual([(path, name) for path, name in imports
+                          if name and name.endswith("_test")], [])
+
+    def test_the_harness_has_the_only_home_household_phone_and_site(self):
+        modules = {"Home": "home", "Household": "household", "Phone": "clients", "Site": "site"}
+        self.assertCountEqual(
+            [(node.name, path) for path, node in self.nodes if path.startswith("tests/")
+             and isinstance(node, ast.ClassDef) and node.name in modules],
+            [(name, f"tests/system/harness/{module}.py") for name, module in modules.items()])
+
+    def test_only_settle_waits_for_an_idle_scan(self):
+        """That state covers neither a scan that is still to come nor the tiles after it."""
+        def is_idle(operand):
+            values = operand.elts if isinstance(operand, ast.Tuple | ast.List) else [operand]
+            return any(isinstance(each, ast.Constant) and each.value == "idle" for each in values)
+
+        self.assertCountEqual(
+            [path for path, node in self.nodes if path.startswith("tests/")
+             and isinstance(node, ast.Compare)
+             and any(map(is_idle, (node.left, *node.comparators)))],
+            ["tests/system/cluster.py",  # This is `settle`.
+             "tests/system/tools/commands_test.py",
+             # It asserts the state, as one part of what a phone must see.
+             "tests/journeys/installations/stay_ways.py",
+             # Its home has no descriptors left, and may never become idle.
+             "tests/system/library/catalogue/share_test.py"])
 
 
 if __name__ == "__main__":

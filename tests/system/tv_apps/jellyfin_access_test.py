@@ -14,7 +14,7 @@ import urllib.parse
 
 from cluster import wait_for
 from ffmpeg_tools import make
-from home.https_site import plain_request
+from harness import plain_request
 from suite import PATIENCE
 from tv_apps.tv_site import H264, HOST, TvApp, TvSite, make_large
 

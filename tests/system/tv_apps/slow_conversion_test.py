@@ -10,8 +10,8 @@ import unittest
 import urllib.parse
 
 from ffmpeg_tools import decode, make
-from home.https_site import plain_request
-from outputs.screen_test import Page
+from harness import plain_request
+from outputs.screen_site import Page
 from suite import PATIENCE
 from tv_apps.slow_home import slow_ffmpeg
 from tv_apps.tv_site import HOST, PROFILE, TvHome

@@ -8,10 +8,9 @@ import unittest
 import urllib.parse
 
 from access.family_site import make_song
-from cluster import free_port, wait_for
+from cluster import free_port, settle
 from ffmpeg_tools import make, tone
-from home.https_site import plain_request
-from servers.serve_test import Machine
+from harness import Machine, plain_request
 from tv_apps.sdk_types import check_answer
 
 HOST = "attic.test"
@@ -111,7 +110,7 @@ class TvHome:
 
     def rescan(self):
         run = self.call("rescan", "POST")["run"]
-        wait_for("the scan", lambda: self.call("scan")["finished"] >= run, pause=0.1)
+        settle(lambda: self.call("scan"), gauge=self.pc.work_pending, run=run)
 
     def call(self, path, method="GET", body=None, status=None):
         headers = {"Authorization": f"Bearer {self.token}", "Content-Type": "application/json"}

@@ -7,11 +7,10 @@ import tempfile
 import unittest
 
 from cluster import MEDIA, Cluster, free_port
+from harness import Machine, login_link, run_steps
 from outputs.friends_lan import LAPTOP, LIBC, LanTest
 from people import OK, Person, Waiting
-from servers.serve_test import Machine
 from suite import PATIENCE
-from web.page_test import login_link, run_steps
 
 CLONE_NEWNS = 0x20000
 

@@ -6,7 +6,7 @@ import unittest
 
 from cluster import EdgeCluster
 from ffmpeg_tools import make
-from web.page_test import login_link, run_steps
+from harness import login_link, run_steps
 
 
 class AwayPageTest(unittest.TestCase):

@@ -4,11 +4,8 @@ import pathlib
 import tempfile
 import unittest
 
-from servers.serve_test import Machine
+from harness import DEMO_LINK, Machine, run_steps
 from suite import long_only
-from web.page_test import run_steps
-
-DEMO_LINK = r"Hearth is up\. Open (http://127\.0\.0\.1:\d+/#\w+)\n"
 
 
 class DemoTest(unittest.TestCase):

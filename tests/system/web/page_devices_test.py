@@ -5,7 +5,7 @@ import unittest
 from ffmpeg_tools import make
 from library.films.evening_library import QUICK
 from outputs import upnp
-from web.page_kept_test import ProxiedHomeTest
+from web.proxied_home_site import ProxiedHomeTest
 
 # No album is in the order of its titles, and nothing ends while a seed runs.
 ALBUMS = {"Meadow": ("Fern", "Clover", "Elder", "Daisy"), "Harbour": ("Gull", "Anchor", "Buoy")}

@@ -4,11 +4,9 @@ import pathlib
 import tempfile
 import unittest
 
-from cluster import wait_for
+from harness import Home, run_steps
 from library.films.evening_library import Photos, make_videos, put
 from outputs import upnp
-from outputs.dlna_site import Home
-from web.page_test import run_steps
 
 
 @unittest.skipUnless(upnp.has_own_network(), "the LAN's port needs a network namespace of its own")
@@ -19,10 +17,9 @@ class EveningPageTest(unittest.TestCase):
         photos = Photos(work)
         put(work / "Media/Photos/Waves.jpg", photos.moving()["Container"])
         put(work / "Media/Photos/Waves.dng", photos.raw("2021:05:01 10:00:00"))
-        home = self.enterContext(Home(work, "--lan", "lo"))
-        wait_for("the scan", lambda: home.run("library", "search", "Tides")["items"]
-                 and home.run("homes")["homes"][0]["scan"]["state"] == "idle", pause=0.5)
-        self.login = home.run("login", "invite")["url"]
+        home = self.enterContext(Home.standalone(work, "--lan", "lo"))
+        assert home.settle().ask("library", "search", "Tides")["items"]
+        self.login = home.ask("login", "invite")["url"]
 
     def test_a_series_films_and_photos(self):
         run_steps("evening", login=self.login)

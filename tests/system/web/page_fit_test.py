@@ -4,12 +4,11 @@ import pathlib
 import tempfile
 import unittest
 
-from cluster import wait_for
 from ffmpeg_tools import make
+from harness import Home, run_steps
 from library.films.evening_library import CUES, QUICK, XMP, Photos, put, with_app1
 from outputs import upnp
-from outputs.dlna_site import Home, write_track
-from web.page_test import run_steps
+from outputs.dlna_site import write_track
 
 CAPTION = b'<rdf:Description dc:description="Ann and Ben on the quay, waiting for the ferry"/>'
 TRIP = {"IMG_9999": "09:28 09", "DSC_0007": "09:29 10", "IMG_0001": "10:01 11"}
@@ -26,10 +25,9 @@ class FitTest(unittest.TestCase):
         write_track(media / "Music/1.mp3", TIT2="Anchor", TPE1="Ann", TALB="Harbour")
         film = make(media / "Salt (2010).mp4", ["color=gray:s=160x90:r=2:d=600"], f"{QUICK} -g 2")
         put(film.with_suffix(".en.srt"), CUES)
-        home = self.enterContext(Home(work, "--lan", "lo"))
-        wait_for("the scan", lambda: home.run("library", "search", "Salt")["items"]
-                 and home.run("homes")["homes"][0]["scan"]["state"] == "idle", pause=0.5)
-        run_steps("fit", login=home.run("login", "invite")["url"])
+        home = self.enterContext(Home.standalone(work, "--lan", "lo"))
+        assert home.settle().ask("library", "search", "Salt")["items"]
+        run_steps("fit", login=home.ask("login", "invite")["url"])
 
 
 if __name__ == "__main__":

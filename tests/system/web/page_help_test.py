@@ -8,9 +8,8 @@ import sys
 
 from cluster import MEDIA, wait_for
 from edge.public_server import PublicServerTest, fetch, run_in_own_network
-from edge.site_test import make_key, output_of
-from home.setup_test import LINK
-from web.page_test import WEB, run_steps
+from edge.site_keys import make_key, output_of
+from harness import LINK, WEB, run_steps
 
 ARCHITECTURE = output_of("dpkg", "--print-architecture").strip()
 

@@ -1,17 +1,15 @@
 """The web app with a household's library, which has only music at first."""
 
 import pathlib
-import re
 import shutil
 import tempfile
 import unittest
 
-from cluster import wait_for
 from ffmpeg_tools import make
-from library.catalogue.prober_test import tiff, with_app1
-from outputs.dlna_site import Home, write_track
+from harness import Home, run_steps
+from library.catalogue.media_bytes import tiff, with_app1
+from outputs.dlna_site import write_track
 from web.page_music_library import song
-from web.page_test import run_steps
 
 MOVEMENTS = ("I. Allegro con brio", "II. Andante con moto", "III. Scherzo", "IV. Allegro")
 LONG_LIST = 130
@@ -59,10 +57,9 @@ class HouseholdTest(unittest.TestCase):
     def test_lists_playlists_and_slide_shows(self):
         work = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
         media = make_music(work / "Media")
-        home = self.enterContext(Home(work))
-        wait_for("the scan", lambda: home.run("library", "search", "Fifth")["items"]
-                 and home.run("homes")["homes"][0]["scan"]["state"] == "idle", pause=0.5)
-        run_steps("household", login=re.search(r"Open (http://\S+)", home.log.read_text())[1],
+        home = self.enterContext(Home.standalone(work))
+        assert home.settle().ask("library", "search", "Fifth")["items"]
+        run_steps("household", login=home.link,
                   media=media, later=make_pictures(work / "Later"))
 
 

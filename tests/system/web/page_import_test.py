@@ -2,15 +2,14 @@
 
 import datetime
 import pathlib
-import re
 import tempfile
 import unittest
 
+from harness import Home, run_steps
 from library.personal.itunes_library import library_xml, location
 from library.personal.server_databases import write_jellyfin
 from outputs import upnp
-from outputs.dlna_site import Home, scanned_server, titles, write_track
-from web.page_test import run_steps
+from outputs.dlna_site import scanned_server, titles, write_track
 
 
 @unittest.skipUnless(upnp.has_own_network(), "SSDP needs a network namespace of its own")
@@ -30,11 +29,11 @@ class PageImportTest(unittest.TestCase):
              {"Name": "Gone", "Artist": "Dee", "Play Count": 1}],
             [{"Name": "R&B", "Playlist Items": [2, 0]}]))
         write_jellyfin(work / ".local/share/jellyfin/data", work / "Media").close()
-        home = self.enterContext(Home(work, "--dlna", "lo"))
+        home = self.enterContext(Home.standalone(work, "--dlna", "lo"))
         server = scanned_server(3)
-        home.run("person", "add", "Ben", "--everything")
-        home.run("dlna", "on", "--everything")
-        run_steps("import", login=re.search(r"Open (http://\S+)", home.log.read_text())[1],
+        home.ask("person", "add", "Ben", "--everything")
+        home.ask("dlna", "on", "--everything")
+        run_steps("import", login=home.link,
                   data=work / "Library.xml")
         self.assertEqual(titles(server.browse(server.find("Playlists", "Best").id)),
                          ["Anchor & Rope"])

@@ -8,12 +8,11 @@ import tempfile
 import unittest
 
 from cluster import MEDIA, Cluster, free_port, wait_for
+from harness import Machine, login_link, run_steps
 from outputs.dlna_site import write_track
 from outputs.friends_lan import LAPTOP, LanTest, end, ip
-from servers.serve_test import Machine
 from suite import long_only
 from web.page_music_library import song
-from web.page_test import login_link, run_steps
 
 
 class FirstRunTest(LanTest):

@@ -2,11 +2,10 @@
 
 import unittest
 
-from access.link_place_test import make_trip
+from access.placed_media import make_trip
 from ffmpeg_tools import make
+from harness import LINK, run_steps
 from home.backup_site import HomeTest
-from home.setup_test import LINK
-from web.page_test import run_steps
 
 
 class LinksPageTest(HomeTest):

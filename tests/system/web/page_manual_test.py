@@ -9,11 +9,10 @@ import tempfile
 import unittest
 
 from cluster import wait_for
+from harness import Machine, run_steps
 from outputs.friends_lan import LanTest
-from servers.serve_test import Machine
 from suite import long_only
 from web.page_music_library import song
-from web.page_test import run_steps
 
 DOCS = pathlib.Path(__file__).parents[3] / "docs"
 SAMPLES = DOCS.with_name("deploy") / "sample_library.sh"

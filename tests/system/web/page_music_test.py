@@ -5,8 +5,8 @@ import tempfile
 import unittest
 
 from cluster import Cluster
+from harness import login_link, run_steps
 from web.page_music_library import make_music, make_samples, song
-from web.page_test import login_link, run_steps
 
 
 class LogicTest(unittest.TestCase):

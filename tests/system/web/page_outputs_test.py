@@ -1,47 +1,13 @@
 """The web app plays on a screen as it plays on itself. web/tests/ has the steps."""
 
 import pathlib
-import re
 import tempfile
 import unittest
 
-from cluster import wait_for
 from ffmpeg_tools import make
+from harness import Home, run_steps
 from outputs import player_rules
-from outputs.dlna_site import Home
-from web.page_music_library import CHAPTERS, song
-from web.page_test import run_steps
-
-ALBUMS = {"Harbour": ["Anchor", "Buoy", "Crane"], "Meadow": ["Daisy", "Elder"]}
-SERIES, EPISODES, EPISODE_S = "Tide Tables", 4, 120
-COLOURS = ["black", "white", "red", "blue"]
-
-
-def make_library(media):
-    """Everything is so long that nothing ends by itself on a slow machine."""
-    for album, titles in ALBUMS.items():
-        make(media / f"Music/{album}/cover.jpg", ["testsrc=s=400x400"], "-frames 1")
-        for number, title in enumerate(titles, 1):
-            make(media / f"Music/{album}/{number}.mp3",
-                 [f"sine={number}00:r=16000:d=1,apad=whole_dur=240"],
-                 f"-b:a 16k -compression_level 9 -metadata title={title} -metadata album={album} "
-                 f"-metadata artist=Ann -metadata track={number}")
-    (media / "Music/Harbour/1.lrc").write_text("[00:01.00]Cast off\n[01:40.00]Far out\n")
-    (chapters := media.with_name("chapters.txt")).write_text(CHAPTERS)
-    song(media / "Audiobooks/Voyage.m4b", "anullsrc=r=8000:cl=mono:d=300", "-i", str(chapters),
-         title="Voyage", album="Voyage", artist="Ben")
-    for number, colour in enumerate(COLOURS, 1):
-        episode = media / f"Series/{SERIES}/{SERIES} S01E0{number}.mp4"
-        make(episode, [f"color={colour}:s=160x90:r=5:d={EPISODE_S}",
-                       f"anullsrc=r=16000:cl=mono:d={EPISODE_S}"],
-             "-preset ultrafast -g 5 -pix_fmt yuv420p -b:a 16k -movflags faststart")
-        episode.with_suffix(".en.srt").write_text("1\n00:00:00,000 --> 00:01:59,000\nHello\n")
-    for number, colour in enumerate(("lime", "yellow"), 1):
-        make(media / f"Holiday/IMG_000{number}.jpg", [f"color={colour}"], "-frames 1")
-    make(media / "Outing/IMG_20230805_110000.jpg", ["color=navy"], "-frames 1")
-    make(media / "Outing/VID_20230805_120000.mp4", ["color=teal:s=160x90:r=5:d=120"],
-         "-preset ultrafast -g 5 -pix_fmt yuv420p -movflags faststart")
-    return media
+from web.outputs_library import EPISODE_S, make_library
 
 
 def make_wider_library(media):
@@ -60,10 +26,9 @@ class OutputsTest(unittest.TestCase):
     def run_with(self, steps, make_media, a_title):
         work = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
         make_media(work / "Media")
-        home = self.enterContext(Home(work))
-        wait_for("the scan", lambda: home.run("library", "search", a_title)["items"]
-                 and home.run("homes")["homes"][0]["scan"]["state"] == "idle", pause=0.5)
-        run_steps(steps, login=re.search(r"Open (http://\S+)", home.log.read_text())[1])
+        home = self.enterContext(Home.standalone(work))
+        assert home.settle().ask("library", "search", a_title)["items"]
+        run_steps(steps, login=home.link)
 
     def test_a_screen_as_the_output(self):
         self.run_with("outputs", make_library, "Anchor")

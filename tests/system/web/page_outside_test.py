@@ -2,9 +2,9 @@
 
 import unittest
 
+from harness import run_steps
 from library.outside.outside_services import ANN, API_KEY
 from library.outside.outside_site import OutsideSite
-from web.page_test import run_steps
 
 
 class OutsidePageTest(OutsideSite):

@@ -3,9 +3,8 @@
 import unittest
 
 from ffmpeg_tools import make
-from home.first_run_restore_test import LostHomeTest
-from home.setup_test import LINK
-from web.page_test import run_steps
+from harness import LINK, run_steps
+from home.lost_home_site import LostHomeTest
 
 
 class OwnerPageTest(LostHomeTest):

@@ -4,12 +4,10 @@ import pathlib
 import tempfile
 import unittest
 
-from cluster import wait_for
+from harness import Home, run_steps
 from outputs import upnp
-from outputs.dlna_site import Home
-from web.page_everyday_test import SILENCE, make_library
+from web.everyday_library import SILENCE, make_library
 from web.page_music_library import song
-from web.page_test import run_steps
 
 
 @unittest.skipUnless(upnp.has_own_network(), "the LAN's port needs a network namespace of its own")
@@ -20,12 +18,11 @@ class TapsTest(unittest.TestCase):
         for number in (1, 2, 3):
             path = work / f"Media/Audiobooks/Saga/Part {number}.flac"
             song(path, f"{SILENCE}300", title=path.stem, album="Saga", artist="Ben", track=number)
-        home = self.enterContext(Home(work, "--lan", "lo"))
-        wait_for("a song", lambda: home.run("library", "search", "Fern")["items"], pause=0.5)
-        wait_for("the scan", lambda: home.run("homes")["homes"][0]["scan"]["state"] == "idle")
-        home.run("person", "add", "Kim", "--everything")
-        run_steps("taps", login=home.run("login", "invite", "--person", "Kim")["url"],
-                  homeLogin=home.run("login", "invite", "--owner")["url"])
+        home = self.enterContext(Home.standalone(work, "--lan", "lo"))
+        assert home.settle().ask("library", "search", "Fern")["items"]
+        home.ask("person", "add", "Kim", "--everything")
+        run_steps("taps", login=home.ask("login", "invite", "--person", "Kim")["url"],
+                  homeLogin=home.ask("login", "invite", "--owner")["url"])
 
 
 if __name__ == "__main__":

@@ -1,20 +1,17 @@
 """The web app in Chromium. This file starts the programs, and web/tests/ has the steps."""
 
-import json
-import os
 import pathlib
 import shutil
-import subprocess
 import tempfile
 import tomllib
 import unittest
 import wave
 
-from cluster import MEDIA, EdgeCluster, wait_for
+from cluster import MEDIA, EdgeCluster
 from ffmpeg_tools import make
-from library.catalogue.prober_test import heic_from, tiff
+from harness import login_link, run_steps
+from library.catalogue.media_bytes import heic_from, tiff
 
-WEB = pathlib.Path(__file__).resolve().parents[3] / "web"
 HOSTILE = "<img src=x onerror=alert(1)> & \"it's\" 100%"
 LONG_LIST = 450
 
@@ -43,29 +40,6 @@ def make_library(folder, work):
     for number in range(1, LONG_LIST + 1):
         (folder / f"Long/Entry {number}.mp3").write_bytes(short + bytes(number))
     return folder
-
-
-def is_network_settled():
-    """Chromium aborts all its requests when an address appears. A new interface gets its IPv6
-    link-local address up to three seconds late, after duplicate address detection."""
-    links = json.loads(subprocess.check_output(["ip", "-json", "address", "show", "type", "veth"]))
-    return all(link["operstate"] == "UP" and not any("tentative" in a for a in link["addr_info"])
-               for link in links if "LOWER_UP" in link.get("flags", ()))
-
-
-def run_steps(name, **site):
-    """Runs web/tests/NAME.test.ts, which finds `site` in its environment."""
-    if not shutil.which("chromium"):
-        raise unittest.SkipTest("no chromium")
-    assert (WEB / "node_modules/playwright-core").exists(), "run `npm ci` in web/"
-    wait_for("the network to settle", is_network_settled)
-    environment = {**os.environ, "HEARTH_SITE": json.dumps(site, default=str)}
-    done = subprocess.run(["node", "tests/run.js", name], cwd=WEB, env=environment, check=False)
-    assert done.returncode == 0, f"web/tests/{name}.test.ts failed; its output is above"
-
-
-def login_link(cluster):
-    return f"{cluster.ready['gateway']}/login?token={cluster.token}"
 
 
 class PageTest(unittest.TestCase):

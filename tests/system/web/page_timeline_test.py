@@ -6,8 +6,8 @@ import unittest
 
 from cluster import Cluster
 from ffmpeg_tools import make
+from harness import login_link, run_steps
 from library.films.awkward_films import CASES
-from web.page_test import login_link, run_steps
 
 
 class TimelinePageTest(unittest.TestCase):

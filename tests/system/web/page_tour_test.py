@@ -1,16 +1,13 @@
 """A tour of every screen and menu of the web app. web/tests/tour.test.ts finds them by itself."""
 
 import pathlib
-import re
 import tempfile
 import unittest
 
-from cluster import wait_for
 from ffmpeg_tools import make, output_of
+from harness import Home, run_steps
 from library.films.evening_library import CUES, QUICK, Photos, put
 from outputs import upnp
-from outputs.dlna_site import Home
-from web.page_test import run_steps
 
 # All names are Greek, so that a Latin word on the screen is the app's own. One search finds all.
 WORD = "Νησί"
@@ -70,12 +67,11 @@ class TourTest(unittest.TestCase):
     def test_every_screen_and_menu(self):
         work = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
         make_library(work / "Media", work)
-        home = self.enterContext(Home(work, "--lan", "lo", "--name", "Σπίτι"))
-        wait_for("the scan", lambda: home.run("library", "search", WORD)["items"]
-                 and home.run("homes")["homes"][0]["scan"]["state"] == "idle", pause=0.5)
-        home.run("person", "add", "Νίκος", "--folder", f"{FOLDER}/Θήκη 1",
+        home = self.enterContext(Home.standalone(work, "--lan", "lo", "--name", "Σπίτι"))
+        assert home.settle().ask("library", "search", WORD)["items"]
+        home.ask("person", "add", "Νίκος", "--folder", f"{FOLDER}/Θήκη 1",
                  "--folder", "Βιβλία", "--folder", "Ταινίες")
-        run_steps("tour", login=re.search(r"Open (http://\S+)", home.log.read_text())[1],
+        run_steps("tour", login=home.link,
                   word=WORD, background=BACKGROUND)
 
 

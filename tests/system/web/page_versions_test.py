@@ -4,11 +4,9 @@ import pathlib
 import tempfile
 import unittest
 
-from cluster import wait_for
 from ffmpeg_tools import make
+from harness import Home, run_steps
 from outputs import upnp
-from outputs.dlna_site import Home
-from web.page_test import run_steps
 
 
 @unittest.skipUnless(upnp.has_own_network(), "the LAN's port needs a network namespace of its own")
@@ -25,10 +23,9 @@ class VersionsPageTest(unittest.TestCase):
                  quick)
         make(films / "Two Cuts (2016) - Small.de.ac3", ["anullsrc=r=32000:cl=mono:d=60"],
              "-b:a 32k")
-        home = self.enterContext(Home(work, "--lan", "lo"))
-        wait_for("the scan", lambda: home.run("library", "search", "Cuts")["items"]
-                 and home.run("homes")["homes"][0]["scan"]["state"] == "idle", pause=0.5)
-        run_steps("versions", login=home.run("login", "invite")["url"])
+        home = self.enterContext(Home.standalone(work, "--lan", "lo"))
+        assert home.settle().ask("library", "search", "Cuts")["items"]
+        run_steps("versions", login=home.ask("login", "invite")["url"])
 
 
 if __name__ == "__main__":

@@ -10,9 +10,9 @@ import uuid
 
 from cluster import wait_for
 from home.backup_site import contents
-from library.catalogue.hidden_test import APPLE, HiddenSite, apple_database
+from library.catalogue.hidden_site import APPLE, HiddenSite, apple_database
 from library.films.evening_library import put
-from library.personal.works_test import name_of
+from library.personal.works_site import name_of
 
 ONE, OTHER = f"{APPLE}/originals/A/A1.jpeg", f"{APPLE}/originals/B/B1.jpeg"
 
@@ -37,8 +37,8 @@ class ApplePhotosTest(HiddenSite):
             return {each["fileName"] for each in self.pc.view("photos")} & both
 
         both = {name_of(ONE), name_of(OTHER)}
-        wait_for("the watcher", lambda: shown() == set(map(name_of, paths))
-                 and self.pc.call("GET", "scan")["state"] == "idle", pause=0.2)
+        wait_for("the watcher", lambda: shown() == set(map(name_of, paths)), pause=0.2)
+        self.pc.settle()
         self.assertEqual(self.files(top) - self.before, {self.music / path for path in paths})
 
     def test_each_schema_hides_its_assets_and_their_companions(self) -> None:
@@ -78,11 +78,11 @@ class ApplePhotosTest(HiddenSite):
         for top in (self.music, self.music / APPLE, self.music / APPLE / "originals"):
             with self.subTest(top=top.name):
                 database.execute("UPDATE ZASSET SET ZHIDDEN = ZUUID = 'A1'")
-                self.pc.up("--standalone", "--media", top).scanned()
+                self.pc.up("--standalone", "--media", top).settle()
                 self.assertEqual(self.files(top) - self.before, {self.music / OTHER})
                 database.execute("UPDATE ZASSET SET ZHIDDEN = ZUUID = 'B1'")
                 self.wait_until_listed(top, ONE)
-        self.pc.up("--standalone", "--media", self.work / "link").scanned()
+        self.pc.up("--standalone", "--media", self.work / "link").settle()
         self.assertEqual([each["fileName"] for each in self.pc.view("photos")], ["A1.jpeg"])
 
     def test_an_unreadable_database_leaves_the_library_out_and_loses_nothing(self) -> None:

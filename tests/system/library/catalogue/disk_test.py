@@ -15,8 +15,8 @@ import unittest
 import urllib.request
 
 from cluster import MEDIA, PROGRAM, Refused, freeze, padded_film, timed, wait_for
-from library.catalogue.content_test import Relayed, Standalone
-from releases.compat_site import HOUSEHOLDS, MEDIA_PATH, SERVERS, Site
+from library.catalogue.content_site import Relayed, Standalone
+from releases.compat_site import HOUSEHOLDS, MEDIA_PATH, SERVERS, VersionedSite
 from suite import PATIENCE, POLL_S, long_only, sweep
 
 GOLDEN = pathlib.Path(__file__).resolve().parents[3] / "golden/folders/87576f2"
@@ -67,9 +67,7 @@ class DiskTest(unittest.TestCase):
         site_type = sweep(Standalone, Relayed)
         self.cluster = site_type(folders or [self.media], self.work / "data", "eu", options=options)
         self.addCleanup(self.cluster.close)
-        self.cluster.start()
-        wait_for("the first scan", lambda: self.scan()["finished"])
-        self.cluster.scanned(0)
+        self.cluster.start().settle()
 
     def items(self):
         try:
@@ -276,7 +274,7 @@ class DiskTest(unittest.TestCase):
                          [{"path": str(self.media / "Private"), "reason": "unreadable"}])
 
     def test_a_drive_may_be_missing_at_the_first_start_after_87576f2(self):
-        site = self.enterContext(Site(self.work, PROGRAM))
+        site = self.enterContext(VersionedSite(self.work, PROGRAM))
         run("tar", "-xf", f"{GOLDEN}.tar.xz", "--no-same-owner", "-C", self.work)
         (site.folder / "media").rename(self.media)
         with self.assertRaisesRegex(AssertionError, "no such folder"):
@@ -385,7 +383,7 @@ class DiskTest(unittest.TestCase):
 
     @long_only  # compat_test upgrades a share, and lost_access_test moves its folder.
     def test_a_share_of_87576f2_follows_its_folder_but_not_its_files(self):
-        site = self.enterContext(Site(self.work, PROGRAM))
+        site = self.enterContext(VersionedSite(self.work, PROGRAM))
         run("tar", "-xf", f"{GOLDEN}.tar.xz", "--no-same-owner", "-C", self.work)
         (site.folder / "media").rename(self.media)
         site.sign()

@@ -14,9 +14,9 @@ import zlib
 from access.family_site import make_song
 from cluster import wait_for
 from ffmpeg_tools import make
+from harness import USAGE
 from library.catalogue.merge_site import MergeSite
 from library.films.evening_library import QUICK, Photos, put
-from servers.serve_test import USAGE
 from suite import PATIENCE, POLL_S, sweep
 
 LOOKALIKES = ["-\u2010\u2011\u2013\u2014\u2212", "'\u2019\u2018\u02bc\u00b4`",
@@ -84,7 +84,7 @@ class TimeZoneTest(MergeSite):
     def lived(self, zone, folder):
         """The folder's files in the order of time, with the times that the app shows."""
         self.pc.environment["TZ"] = zone
-        self.pc.up().scanned()
+        self.pc.up().settle()
         items = self.pc.call("GET", f"items?parent={self.item(folder)['id']}&sort=date")["items"]
         return [(each["fileName"], f"{local:%m-%d %H:%M}") for each in items
                 for local in [datetime.datetime.fromisoformat(each["takenAt"]) +

@@ -10,7 +10,7 @@ import unittest
 from cluster import wait_for
 from library.catalogue.merge_site import FILED, SEEDED, MergeSite
 from library.films.evening_library import Photos, put
-from library.personal.works_test import name_of
+from library.personal.works_site import name_of
 from suite import POLL_S, sweep
 
 CAN_MOUNT = "HEARTH_OWN_MOUNTS" in os.environ
@@ -38,7 +38,7 @@ class EpisodesTest(MergeSite):
                              [(2019, 2)])
             self.assertNotIn("versions", self.item(FILED.format(1)))
             self.assertEqual(self.item(SEEDED.format(1))["id"], self.seeded["id"])
-            self.pc.up().scanned()
+            self.pc.up().settle()
 
     def test_marks_and_entries_of_both_names_stay_and_outlast_either(self):
         self.mark(self.seeded["id"], "position", {"positionMs": 1500})
@@ -82,7 +82,7 @@ class EpisodesTest(MergeSite):
 
     def test_a_link_outlasts_the_name_that_it_was_made_for(self):
         self.file_them(1, 2)
-        self.pc.up().scanned()  # Within an hour, a deleted name would count as moved.
+        self.pc.up().settle()  # Within an hour, a deleted name would count as moved.
         links = [self.link(self.item(path)["id"]) for path in (SEEDED.format(1), FILED.format(2))]
         for path in (SEEDED.format(1), FILED.format(2)):
             (self.music / path).unlink()
@@ -105,7 +105,7 @@ class OtherFilesTest(MergeSite):
         self.mark(first["id"], "plays")
         for track in (1, 2):
             self.hard_link(DOWNLOADED.format(track), SORTED.format(track))
-        self.pc.up().scanned()
+        self.pc.up().settle()
         best = self.item(SORTED.format(1))["id"]
         (album,) = self.titled("albums", "Shore")
         self.assertEqual((album["childCount"], album["playCount"]), (2, 1))
@@ -161,7 +161,7 @@ class OtherFilesTest(MergeSite):
         self.addCleanup(daemon.terminate)
         wait_for("the mount", point.is_mount)
         self.assertEqual(*((point / f"{n}/copies {n}.jpg").stat().st_ino for n in (1, 2)))
-        self.pc.up("--media", point).scanned()
+        self.pc.up("--media", point).settle()
         self.assertEqual(self.names("photos"),
                          sorted(f"{name} {disk}.jpg" for name in cases for disk in (1, 2)))
 
@@ -185,7 +185,7 @@ class OtherFilesTest(MergeSite):
                 ratings[number] = chance.randint(1, 5)
                 self.mark(self.item(path)["id"], "rating", {"rating": ratings[number]})
             if chance.random() < 0.15:
-                self.pc.up().scanned()
+                self.pc.up().settle()
             self.pc.rescan()
             listed = [(each["episode"], each.get("rating")) for each in self.pc.view("episodes")]
             self.assertCountEqual(listed, [(each, ratings.get(each)) for each in names], steps)

@@ -3,31 +3,14 @@
 import ctypes
 import json
 import os
-import pathlib
 import select
-import sqlite3
 import unittest
 
 from cluster import wait_for
-from library.catalogue.prober_test import tiff, with_app1
-from library.films.evening_library import XMP, Photos, put
-from library.personal.works_test import WorksSite, name_of
-
-TAKEOUT, APPLE = "Takeout/Google Photos", "Mac/Photos Library.photoslibrary"
-SONG = {"title": "Anchor", "artist": "Ann", "album": "Shore"}
-
-
-def apple_database(library: pathlib.Path, table: str = "ZASSET") -> sqlite3.Connection:
-    """The tables that Hearth reads. While it is open, its changes are only in the -wal file."""
-    (library / "database").mkdir(parents=True, exist_ok=True)
-    name = "photos.db" if table == "RKVersion" else "Photos.sqlite"
-    database = sqlite3.connect(library / "database" / name, isolation_level=None)
-    database.executescript("PRAGMA journal_mode = WAL; PRAGMA synchronous = OFF;" + (
-        "CREATE TABLE RKMaster (uuid, imagePath);"
-        "CREATE TABLE RKVersion (masterUuid, isHidden, isInTrash)" if table == "RKVersion" else
-        f"CREATE TABLE {table} (ZUUID, ZDIRECTORY, ZFILENAME, ZHIDDEN, ZTRASHEDSTATE,"
-        " ZVISIBILITYSTATE DEFAULT 2)"))
-    return database
+from library.catalogue.hidden_site import APPLE, TAKEOUT, HiddenSite, apple_database
+from library.catalogue.media_bytes import tiff, with_app1
+from library.films.evening_library import XMP, put
+from library.personal.works_site import name_of
 
 
 def takeout(**fields: object) -> str:
@@ -105,37 +88,6 @@ PROGRAMS: dict[str, tuple[dict[str, str], list[str], list[str]]] = {
 }
 
 
-class HiddenSite(WorksSite):
-    def setUp(self) -> None:
-        super().setUp()
-        self.photos = Photos(self.work)
-        self.before = self.files(self.music)
-
-    def create(self, *paths: str) -> None:
-        for path in paths:
-            if path.endswith((".jpg", ".jpeg")):
-                put(self.music / path, self.photos.jpeg + path.encode())
-            elif path.endswith(".flac"):
-                self.write(path, **SONG, genre="Audiobook" if "Told" in path else "Folk")
-            else:
-                put(self.music / path, self.photos.video + bytes(8) + path.encode())
-
-    def files(self, top: pathlib.Path, parent: str = "") -> set[pathlib.Path]:
-        found = set()
-        for item in self.pc.call("GET", f"items?limit=500{parent}")["items"]:
-            if item["kind"] == "container":
-                found |= self.files(top / item["title"], f"&parent={item['id']}")
-            else:
-                found.add(top / item["fileName"])
-        return found
-
-    def listed(self) -> set[str]:
-        return {str(each.relative_to(self.music)) for each in self.files(self.music) - self.before}
-
-    def reasons(self) -> dict[str, int]:
-        return {each["reason"]: each["count"] for each in self.pc.call("GET", "scan")["skipped"]}
-
-
 class ProgramsTest(HiddenSite):
     def test_each_programs_folder_shows_only_what_that_program_shows(self) -> None:
         for own, hidden, staying in PROGRAMS.values():
@@ -164,7 +116,7 @@ class ProgramsTest(HiddenSite):
             for path in hidden:
                 watched = libc.inotify_add_watch(watch, bytes(self.music / path), in_open)
                 self.assertGreater(watched, 0)
-        self.pc.up("--standalone", "--media", self.music).scanned()
+        self.pc.up("--standalone", "--media", self.music).settle()
         self.assertEqual((self.listed(), self.reasons()), (expected, reasons))
         self.assertEqual(select.select([watch], [], [], 0)[0], [])
 
@@ -183,7 +135,7 @@ class ProgramsTest(HiddenSite):
             put(self.music / path, text)
         self.pc.rescan()
         self.assertEqual(self.listed(), set())
-        self.pc.up("--standalone", "--media", self.music).scanned()
+        self.pc.up("--standalone", "--media", self.music).settle()
         for path in markers:
             (self.music / path).unlink()
         wait_for("the watcher", lambda: self.listed() == set(paths), pause=0.3)
@@ -201,7 +153,7 @@ class ProgramsTest(HiddenSite):
             put(self.music / "Trash" / name, text)
         chosen = self.music / "Trash"
         (chosen / ".embyignore").symlink_to(self.work / "nowhere")
-        self.pc.up("--standalone", "--media", chosen).scanned()
+        self.pc.up("--standalone", "--media", chosen).settle()
         self.assertEqual(self.files(chosen), {self.music / path for path in paths})
 
     def test_the_nearest_ignore_file_above_a_media_folder_hides_all_but_everything(self) -> None:
@@ -211,7 +163,7 @@ class ProgramsTest(HiddenSite):
         put(self.music / ".ignore", "Fox*\n")
         put(self.music / "A/.ignore", "*\n!*.nfo\nB/\nB/C/**\n*.avi\n/B/C/Private\ndrafts/\n")
         chosen = self.music / "A/B/C"
-        self.pc.up("--standalone", "--media", chosen).scanned()
+        self.pc.up("--standalone", "--media", chosen).settle()
         self.assertEqual(self.files(chosen), {self.music / path for path in staying})
 
     def test_navidromes_file_hides_playlists(self) -> None:

@@ -35,20 +35,20 @@ class HomeFolderTest(HomeTest):
     def test_wastebaskets_and_the_folders_of_programs_are_skipped(self):
         self.write(*SHOWN, *HIDDEN)
         for folder in (self.ann, self.work):
-            self.pc.up("--standalone", "--media", folder).scanned()
+            self.pc.up("--standalone", "--media", folder).settle()
             names = {path.rsplit("/", 1)[-1] for path in (*SHOWN, *HIDDEN)} & set(self.photos())
             self.assertCountEqual(names, [path.rsplit("/", 1)[-1] for path in SHOWN])
 
     def test_a_folder_that_is_chosen_by_name_is_read_and_has_its_marks_again(self):
         self.write("Bay.jpg", "secret/Ring.jpg")
-        self.pc.up("--standalone", "--media", self.ann).scanned()
+        self.pc.up("--standalone", "--media", self.ann).settle()
         ring = self.photos()["Ring.jpg"]["id"]
         album = self.pc.call("POST", "playlists", {"name": "Rings", "items": [ring]}, 201)
         self.pc.call("PUT", f"items/{ring}/rating", {"rating": 4})
         (self.ann / "secret").rename(self.ann / ".secret")
         self.pc.rescan()
         self.assertCountEqual(self.photos(), ["Bay.jpg"])
-        self.pc.up("--standalone", "--media", self.ann, "--media", self.ann / ".secret").scanned()
+        self.pc.up("--standalone", "--media", self.ann, "--media", self.ann / ".secret").settle()
         self.pc.rescan()
         self.assertEqual(self.photos()["Ring.jpg"].get("rating"), 4)
         (entry,) = self.pc.call("GET", f"items?parent={album['id']}")["items"]

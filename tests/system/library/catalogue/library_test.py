@@ -204,7 +204,6 @@ class RestartTest(ClusterTest):
         again = Cluster([self.folder], data=self.cluster.data)
         try:
             again.start().scanned(len(ids) // 2)
-            wait_for("the scan", lambda: again.home()["scan"]["state"] == "idle")
             self.assertEqual(sorted(item["id"] for item in again.items()), ids)
             self.assertEqual(opened.names(), [])
             again.fetch(again.media_items()[0])

@@ -7,7 +7,7 @@ import tempfile
 import threading
 import unittest
 
-from home.https_site import plain_request
+from harness import plain_request
 from outputs.dlna_site import write_track
 from tv_apps.tv_site import TvHome
 

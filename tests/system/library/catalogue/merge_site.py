@@ -5,7 +5,7 @@ import os
 import urllib.parse
 
 from access.family_site import make_song
-from library.personal.works_test import WorksSite, name_of
+from library.personal.works_site import WorksSite, name_of
 
 SEEDED = "TV/Quay.S01E0{0}.1080p.WEB.x264-GRP/Quay.S01E0{0}.1080p.WEB.x264-GRP.mkv"
 FILED = "TV/Quay (2019)/Season 01/Quay (2019) - S01E0{0}.mkv"

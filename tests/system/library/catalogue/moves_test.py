@@ -1,14 +1,13 @@
 """A file that only moved is not read again, and a start uses the saved index if it is right."""
 
 import ctypes
-import json
 import os
 import shutil
 import struct
 import unittest
 
-from cluster import MEDIA, wait_for
-from library.catalogue.content_test import Standalone, ffmpeg, scratch_folder
+from cluster import MEDIA
+from library.catalogue.content_site import Standalone, ffmpeg, scratch_folder
 
 IN_OPEN, IN_ISDIR = 0x20, 0x40000000
 DESCRIBING = ("kind title artist album track durationMs takenAt size tags audiobook "
@@ -71,17 +70,6 @@ class MovesTest(unittest.TestCase):
         (self.media / new).parent.mkdir(parents=True, exist_ok=True)
         (self.media / old).rename(self.media / new)
 
-    def rescan(self):
-        path = f"homes/{self.site.home()['id']}/"
-        run = json.loads(self.site.request(f"/api/v1/{path}rescan", method="POST")[2])["run"]
-        wait_for("the scan", lambda: self.site.api(path + "scan")["finished"] >= run)
-
-    def watch(self):
-        """Begins after the first scan's last reads, which prepare the tiles of the two photos."""
-        cache = self.site.data / "cache"
-        wait_for("the tiles", lambda: sum(file.name != "index" for file in cache.glob("*")) == 2)
-        return OpenedFiles(self.media)
-
     def ids(self):
         return sorted(item["id"] for item in self.site.media_items())
 
@@ -93,19 +81,19 @@ class MovesTest(unittest.TestCase):
         self.assertEqual(described(self.site), described(self.new_home()))
 
     def test_files_that_only_moved_are_not_opened(self):
-        before, opened = self.ids(), self.watch()
+        before, opened = self.ids(), OpenedFiles(self.media)
         self.move("Music/Ann/Shore/01 Anchor.flac", "Music/Ann/Shore/1.flac")
         self.move("Music/Ann/Shore/01 Anchor.lrc", "Music/Ann/Shore/1.lrc")
-        self.rescan()
+        self.site.rescan()
         self.move("Music", "Records")
         self.move("Photos/Trip", "Photos/Journey")
-        self.rescan()
+        self.site.rescan()
         self.assertEqual(opened.close(), set())
         self.assertEqual(self.ids(), before)
         self.expect_what_a_first_scan_gives()
 
     def test_a_folder_that_moved_while_the_home_was_off_is_not_read(self):
-        before, opened = self.ids(), self.watch()
+        before, opened = self.ids(), OpenedFiles(self.media)
         self.site.stop()
         self.move("Music", "Records")
         self.site.start().scanned(4)
@@ -120,7 +108,7 @@ class MovesTest(unittest.TestCase):
                       [("Audiobooks/Ann/Shore/01 Anchor.flac", "Single/01 Anchor.flac")]):
             for old, new in moves:
                 self.move(old, new)
-            self.rescan()
+            self.site.rescan()
             self.assertEqual(self.ids(), before)
             self.expect_what_a_first_scan_gives()
 
@@ -130,7 +118,7 @@ class MovesTest(unittest.TestCase):
         song.write_bytes(song.read_bytes().replace(b"=Anchor", b"=Beacon"))
         os.utime(song, ns=(status.st_atime_ns, status.st_mtime_ns))
         song.rename(song.with_name("1.flac"))
-        self.rescan()
+        self.site.rescan()
         self.assertEqual(self.site.item("Beacon")["artist"], "Ann")
 
     def test_the_saved_index_is_used_after_a_crash_and_rebuilt_after_damage(self):
@@ -143,7 +131,7 @@ class MovesTest(unittest.TestCase):
         saved = index.read_bytes()
         self.site.start().scanned(4)
         self.move("Music", "Records")
-        self.rescan()
+        self.site.rescan()
         items = without_urls(self.site.items())
         self.site.process.kill()
         self.site.process.wait()

@@ -21,7 +21,7 @@ class OverlapTest(HomeTest):
         self.link.symlink_to(self.kids)
 
     def serve(self, *folders, flags=("--standalone",)):
-        self.pc.up(*flags, *(word for each in folders for word in ("--media", each))).scanned()
+        self.pc.up(*flags, *(word for each in folders for word in ("--media", each))).settle()
         return sorted(track["title"] for track in self.pc.view("tracks"))
 
     def test_any_order_and_name_gives_each_file_once_under_its_old_id(self):

@@ -19,7 +19,7 @@ import urllib.parse
 from access.model_media import wav
 from cluster import freeze, in_background, timed, wait_for
 from library.films.evening_library import put
-from library.personal.works_test import WorksSite, name_of
+from library.personal.works_site import WorksSite, name_of
 from suite import PATIENCE, POLL_S, long_only, sweep
 
 SPIN_UP_S = sweep(7, 13)  # How long a sleeping disk stays silent.
@@ -49,9 +49,9 @@ class ShareSite(WorksSite):
         if not self.point.is_mount():
             self.skipTest("this user cannot mount FUSE file systems")
 
-    def start(self, *flags):
+    def start(self, *flags, hangs=False):
         self.pc.up("--standalone", "--sweep-period", "2s", *(flags or ["--media", self.music]))
-        self.pc.scanned()
+        self.pc.settle(gauge=not hangs)
 
     def put_song(self, path):
         self.songs[path.name] = wav(len(self.songs) + 1)
@@ -155,7 +155,7 @@ class SeededShareTest(ShareSite):
         self.assertEqual((status, b"Attic" in body), (503, False), "Ben sees only Attic/Old")
         self.assertEqual(self.out_of_reach(), self.on_share())
         wait_for(local, lambda: local in self.tracks(), pause=POLL_S)
-        self.pc.rescan()
+        self.pc.rescan(gauge=False)  # The share still hangs.
         self.assertEqual(self.out_of_reach(), self.on_share())
         self.daemon.send_signal(signal.SIGCONT)
         self.await_return()
@@ -191,7 +191,7 @@ class OtherHangsTest(ShareSite):
         self.pc.stop()
         freeze(self.daemon)
         self.put_song(self.music / "d.wav")
-        self.start()
+        self.start(hangs=True)
         self.assertEqual(self.out_of_reach(), {"a.wav", "b.wav"})
         self.assert_plays("d.wav")
         subprocess.run(["fusermount", "-uz", self.point], check=True)
@@ -204,7 +204,7 @@ class OtherHangsTest(ShareSite):
         freeze(self.daemon)
         self.await_hang("Old")
         self.assertEqual(self.out_of_reach(), {"a.wav", "b.wav"})
-        self.pc.rescan()
+        self.pc.rescan(gauge=False)  # The folder still hangs.
         self.daemon.send_signal(signal.SIGCONT)
         self.await_return()
         self.assert_plays("a.wav")
@@ -228,7 +228,7 @@ class LocalDiskTest(WorksSite):
         song = wav(1)
         with (self.music / "slow.wav").open("wb", buffering=0) as file:
             file.write(song[:-900])
-            self.pc.rescan()
+            self.pc.rescan(gauge=False)  # The open file keeps the gauge up.
             self.assertNotIn("slow.wav", [each["fileName"] for each in self.pc.view("tracks")])
             file.write(song[-900:])
         self.pc.rescan()
@@ -258,7 +258,7 @@ class LocalDiskTest(WorksSite):
         self.assertEqual(get("views/tracks")["items"], before)
         self.assertEqual(get("scan").get("missing", []), [])
         resource.prlimit(self.pc.process.pid, resource.RLIMIT_NOFILE, limits)
-        self.pc.scanned()
+        self.pc.settle()
         self.assertEqual((self.pc.view("tracks"), self.pc.call("GET", "scan")["problems"]),
                          (before, []))
 

@@ -15,7 +15,7 @@ class ShotChangesTest(HomeTest):
     def test_a_photo_names_an_edit_only_while_that_is_beside_it(self) -> None:
         trip = self.music / "Trip"
         make(trip / "Bay.jpg", ["color=red:s=32x32"], "-frames 1")
-        self.pc.up("--standalone", "--media", self.music).scanned()
+        self.pc.up("--standalone", "--media", self.music).settle()
         (photo,) = self.pc.view("photos")
         self.assertEqual(self.other_files(photo), [])
         edit = make(trip / "Bay-edited.jpg", ["color=blue:s=32x32"], "-frames 1")

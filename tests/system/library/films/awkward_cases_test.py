@@ -6,7 +6,7 @@ import subprocess
 import unittest
 
 from library.films.awkward_films import CASES, Film
-from library.films.awkward_test import APPLE, WAYS, AwkwardSite
+from library.films.awkward_site import APPLE, WAYS, AwkwardSite
 from library.films.film_padding import in_units
 from suite import long_only, sweep
 

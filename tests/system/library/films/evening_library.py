@@ -3,7 +3,7 @@
 import struct
 
 from ffmpeg_tools import make, output_of
-from library.catalogue.prober_test import tiff, with_app1
+from library.catalogue.media_bytes import tiff, with_app1
 
 QUICK = "-preset ultrafast -pix_fmt yuv420p"
 EPISODE_S = 120

@@ -6,9 +6,9 @@ import urllib.parse
 from access.family_site import FamilySite, titles
 from cluster import wait_for
 from ffmpeg_tools import make, probe
-from home.lan_test import Phone
-from library.catalogue.prober_test import with_app1
+from library.catalogue.media_bytes import with_app1
 from library.films.evening_library import CHAPTERS, QUICK, XMP, Photos, make_videos, put
+from outputs.friends_lan import lan_phone
 
 
 class EveningTest(FamilySite):
@@ -96,7 +96,7 @@ class EveningTest(FamilySite):
     def through_link(self, root, wanted):
         wish = {"item": root["id"], "originals": True}
         link = self.owner.call("POST", f"{self.owner.home}/links", wish)
-        return Phone().call("GET", f"shared/{link['url'].rsplit('/', 1)[1]}/items/{wanted}")
+        return lan_phone().call("GET", f"shared/{link['url'].rsplit('/', 1)[1]}/items/{wanted}")
 
     def test_motion_photos_play_like_live_photos(self):
         photos = Photos(self.pc.folder)
@@ -121,7 +121,7 @@ class EveningTest(FamilySite):
         self.assertIn("audio", probe(
             self.owner.send("GET", urllib.parse.urljoin(video["hlsUrl"], segment))[2]))
         shared = self.through_link(photo, video["id"])
-        self.assertEqual(Phone().send("GET", shared["mediaUrl"])[2], photos.video)
+        self.assertEqual(lan_phone().send("GET", shared["mediaUrl"])[2], photos.video)
         with self.assertRaises(AssertionError):
             self.through_link(moving[0], video["id"])
 

@@ -10,7 +10,7 @@ import zipfile
 from access.family_site import FamilySite, ffmpeg, titles
 from cluster import wait_for
 from ffmpeg_tools import decode, pitch_of, probe, samples_of, tone
-from home.lan_test import ORIGIN
+from outputs.friends_lan import ORIGIN
 from suite import long_only, sweep
 
 BROWSER = {"mimes": ["video/mp4"], "codecs": [{"codec": "h264"}, {"codec": "aac"}]}

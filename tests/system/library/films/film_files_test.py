@@ -5,8 +5,8 @@ import tempfile
 import unittest
 
 from ffmpeg_tools import output_of
-from library.films import awkward_test
 from library.films.awkward_films import Film, encode
+from library.films.awkward_site import WAYS, AwkwardSite
 from suite import sweep
 
 
@@ -39,12 +39,12 @@ class Dubbed(Film):
         return folder / self.file_name
 
 
-class FilmsInSeveralFiles(awkward_test.AwkwardSite):
+class FilmsInSeveralFiles(AwkwardSite):
     # A TV's seek in MP4 parts can miss its key frame, so the quick command has those.
     films = (Parts("Reels", "mp4", sound="aac", jumps=((10, 0),)),
              *sweep((), (Dubbed("Dub"), Parts("Halves", jumps=((10, 0),)),
                          Parts("Clips", "m2ts", jumps=((6, 0), (14, 0))))))
-    ways = sweep(("tv",), awkward_test.WAYS)
+    ways = sweep(("tv",), WAYS)
 
     def test_they_play_in_step(self):
         for film in self.films:

@@ -5,7 +5,7 @@ import unittest
 
 from access.family_site import FamilySite, ffmpeg, titles
 from cluster import wait_for
-from library.catalogue.prober_test import tiff, with_app1
+from library.catalogue.media_bytes import tiff, with_app1
 
 FILM = "Red Desert/Red.Desert.2021.1080p.BluRay.x264.AC3-GRP"
 SERIES = "Harbour Lights (2020)"

@@ -13,11 +13,10 @@ from pathlib import Path
 from cluster import Cluster, wait_for
 from ffmpeg_tools import decode, make, output_of, pitch_of, probe, samples_of, tone
 from library.films.awkward_check import without_copied_keys
+from library.films.film_streams import BROWSER, colours, remux
 from library.films.picture_subtitles import write_pgs
 from suite import long_only, sweep
 
-BROWSER = {"mimes": ["video/mp4", "video/x-matroska"],
-           "codecs": [{"codec": "h264", "bitDepthMax": 8}, {"codec": "aac"}]}
 SAFARI = {"mimes": ["video/mp4"], "hlsCodecs": ["hevc", "ac3"], "hdr": True, "hlsSubtitles": True,
           "codecs": [{"codec": "h264"}, {"codec": "hevc", "tags": ["hvc1"]}, {"codec": "aac"},
                      {"codec": "ac3"}]}
@@ -45,11 +44,6 @@ def quick_cues(seed):
 def srt(*cues):
     return "".join(f"{number}\n00:00:{start:02},000 --> 00:00:{end:02},000\n{text}\n\n"
                    for number, (start, end, text) in enumerate(cues, 1))
-
-
-def remux(options, *paths):
-    inputs = [word for path in paths[:-1] for word in ("-i", path)]
-    output_of(["ffmpeg", "-v", "error", *inputs, *options.split(), paths[-1]])
 
 
 def make_library(folder, work):
@@ -103,14 +97,6 @@ def make_library(folder, work):
 
 def frame_sums(framecrc):
     return [line.split()[-1] for line in framecrc.decode().splitlines() if line[0] != "#"]
-
-
-def colours(data, columns, rows):
-    """For each frame, the mean RGB of a grid of cells."""
-    pixels = decode(data, f"-fps_mode passthrough -vf scale={columns}:{rows}:flags=area "
-                          "-pix_fmt rgb24 -f rawvideo")
-    cells = [tuple(pixels[at:at + 3]) for at in range(0, len(pixels), 3)]
-    return [cells[at:at + columns * rows] for at in range(0, len(cells), columns * rows)]
 
 
 def shown(data):

@@ -8,7 +8,7 @@ from pathlib import Path
 
 from ffmpeg_tools import decode, make, output_of, probe, tone
 from library.films.awkward_films import CASES, Film
-from library.films.awkward_test import AwkwardSite
+from library.films.awkward_site import AwkwardSite
 from suite import sweep
 
 SUMS = "-an -fps_mode passthrough -f framecrc"

@@ -7,8 +7,8 @@ import unittest
 import urllib.parse
 
 from ffmpeg_tools import decode, make, probe
-from library.films.awkward_test import APPLE, AwkwardSite
-from library.films.film_playback_test import BROWSER, colours, remux
+from library.films.awkward_site import APPLE, AwkwardSite
+from library.films.film_streams import BROWSER, colours, remux
 from library.films.picture_subtitles import write_pgs
 from outputs import upnp
 from suite import sweep
@@ -96,7 +96,7 @@ class FilmTruthTest(AwkwardSite):
                 for each in attributes_of(self.get(url).decode())]
 
     def subsonic_url(self, method, query):
-        made = self.home.run("app-password", "create", self._testMethodName[:30])
+        made = self.home.ask("app-password", "create", self._testMethodName[:30])
         return f"/rest/{method}?u={made['user']}&p={made['password']}&c=t&v=1.16.1&{query}"
 
     def measured(self, variant):

@@ -10,7 +10,7 @@ import unittest
 from pathlib import Path
 
 from library.films.awkward_check import listed, without_copied_keys
-from library.films.awkward_test import APPLE, FIRST_SEED, AwkwardSite
+from library.films.awkward_site import APPLE, FIRST_SEED, AwkwardSite
 from library.films.gop_films import CASES, gop_film_of
 from suite import PATIENCE, sweep
 

@@ -9,7 +9,7 @@ from pathlib import Path
 
 from cluster import alive, wait_for
 from ffmpeg_tools import make
-from library.catalogue.content_test import Standalone, scratch_folder
+from library.catalogue.content_site import Standalone, scratch_folder
 
 PLAYER_PAUSE_S = 0.2
 SEGMENT_OF_SEEK = -30

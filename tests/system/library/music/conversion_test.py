@@ -5,15 +5,13 @@ import concurrent.futures
 import io
 import json
 import random
-import tempfile
 import unittest
 import urllib.parse
-import wave
 import zipfile
 
 from cluster import sha256
-from ffmpeg_tools import output_of
-from library.catalogue.content_test import Relayed, Standalone, scratch_folder, with_query
+from library.catalogue.content_site import Relayed, Standalone, scratch_folder, with_query
+from library.music.audio_files import encode, pcm_of, tags_of, write_wave
 from library.music.subsonic_site import App
 from suite import long_only, sweep
 
@@ -23,36 +21,6 @@ TAGS = {"title": "Öl & Wasser", "artist": "Ann", "album": "Shore", "album_artis
         "track": "1", "disc": "1", "date": "1994-05-17", "genre": "Rock", "composer": "Dvořák",
         "REPLAYGAIN_TRACK_GAIN": "-7.50 dB"}
 STILL_WAITING_S = 1  # No song may begin in this time, which a slow machine cannot fail.
-
-
-def write_wave(path, shape, frames):
-    with wave.open(str(path), "wb") as out:
-        out.setparams((*shape, 0, "NONE", ""))
-        out.writeframes(frames)
-    return path
-
-
-def encode(source, path, *options, **tags):
-    path.parent.mkdir(parents=True, exist_ok=True)
-    tagging = [word for name, value in tags.items() for word in ("-metadata", f"{name}={value}")]
-    output_of(["ffmpeg", "-v", "error", "-i", source, *options, *tagging, path])
-    return path
-
-
-def tags_of(data):
-    shown = json.loads(output_of(["ffprobe", "-v", "error", "-of", "json", "-show_entries",
-                                  "format_tags:stream_tags", "-"], data))
-    found = shown["format"].get("tags", {}) | shown["streams"][0].get("tags", {})
-    return {name.lower(): value for name, value in found.items()}
-
-
-def pcm_of(data, options="-f s16le"):
-    """Decodes a file, because FFmpeg leaves the padding on an MP3 that comes through a pipe."""
-    with tempfile.NamedTemporaryFile() as file:
-        file.write(data)
-        file.flush()
-        return output_of(["ffmpeg", "-v", "error", "-err_detect", "crccheck+explode", "-xerror",
-                          "-i", file.name, *options.split(), "-"])
 
 
 def mono_of(data):
@@ -75,7 +43,7 @@ def setUpModule():
     (FOLDER / "Twice.m3u").write_text("Shore/CD2/01.mp3\nShore/CD1/01.flac\nShore/CD2/01.mp3\n")
 
 
-class Site:
+class Conversions:
     @classmethod
     def setUpClass(cls):
         cls.site = cls.site_type([FOLDER], regions="eu")
@@ -98,7 +66,7 @@ class Site:
         return next(item for item in items if item["title"] == title)
 
 
-class BothPaths(Site):
+class BothPaths(Conversions):
     def test_every_format_gives_the_ranges_that_safari_and_a_resumed_download_ask_for(self):
         for codec in sweep(("opus", "flac"), ("mp3", "opus", "aac", "flac", "lpcm")):
             with self.subTest(codec):

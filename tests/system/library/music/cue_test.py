@@ -11,8 +11,8 @@ import zipfile
 
 from cluster import Refused, sha256, wait_for
 from ffmpeg_tools import decode, make, output_of
-from library.catalogue.content_test import Relayed, Standalone, scratch_folder, with_query
-from library.music.conversion_test import encode, pcm_of, tags_of, write_wave
+from library.catalogue.content_site import Relayed, Standalone, scratch_folder, with_query
+from library.music.audio_files import encode, pcm_of, tags_of, write_wave
 from library.music.subsonic_site import App
 from suite import long_only
 

@@ -7,8 +7,8 @@ import time
 import unittest
 
 from cluster import wait_for
-from library.catalogue.content_test import Standalone, ffmpeg, jpeg, scratch_folder
-from library.catalogue.prober_test import ape_tag, box, id3v2, mp4_with
+from library.catalogue.content_site import Standalone, ffmpeg, jpeg, scratch_folder
+from library.catalogue.media_bytes import ape_tag, box, id3v2, mp4_with
 from library.music.subsonic_music import with_comments
 
 # Picard's name and value, and the field in Vorbis and APE, ID3v2.4, MP4 and ASF.

@@ -6,9 +6,9 @@ import time
 import unittest
 
 from access.family_site import make_song
+from harness import NOT_FOUND, USAGE
 from library.outside.outside_services import ANN, BEN
 from library.outside.outside_site import OutsideSite
-from servers.serve_test import NOT_FOUND, USAGE
 
 SERVER = "api.listenbrainz.org"
 RECORDING = "98255a8c-017a-4bc7-8dd6-1fa36124572b"

@@ -7,12 +7,12 @@ import unittest
 import urllib.request
 
 from access.family_site import make_song, titles
-from home.lan_test import Phone
+from harness import NOT_FOUND, USAGE
 from library.outside.outside_services import ANN, API_KEY, READ_TOKEN, colour_of
 from library.outside.outside_site import OutsideSite
+from outputs.friends_lan import lan_phone
 from outputs.household_tv_site import LAN_PORT, Address
-from outputs.screen_test import Page
-from servers.serve_test import NOT_FOUND, USAGE
+from outputs.screen_site import Page
 from suite import long_only
 
 API = "api.themoviedb.org"
@@ -70,7 +70,7 @@ class TmdbTest(OutsideSite):
                                       "thumbnailUrl"), ["red", "yellow", "red", "red"])
         app = self.ask("app-password", "create", "App")
         cover = f"/rest/getCoverArt?v=1.16.1&c=test&apiKey={app['password']}&id={desert['id']}"
-        self.assertEqual(colour_of(Phone().send("GET", cover)[2]), "red")
+        self.assertEqual(colour_of(lan_phone().send("GET", cover)[2]), "red")
         self.assertNotIn("posterUrl", self.plot("A quarry."))
         self.assertEqual(self.plot("Fog over a factory.")["year"], 1964)
         self.until("all answers", lambda: self.ask("tmdb", "status")["unmatched"] == 3)
@@ -139,8 +139,8 @@ class TmdbTest(OutsideSite):
         match = f"/api/v1/{ben.home}/items/{series['id']}/match"
         self.assertEqual(ben.send("DELETE", match)[0], 403)
         self.assertEqual(titles(self.view("favourites")), ["Harbour Lights"])
-        shared = Phone().call("GET", f"shared/{secret}")["item"]
-        self.assertEqual(colour_of(Phone().send("GET", shared["posterUrl"])[2]), "green")
+        shared = lan_phone().call("GET", f"shared/{secret}")["item"]
+        self.assertEqual(colour_of(lan_phone().send("GET", shared["posterUrl"])[2]), "green")
         self.put(f"{HARBOUR}/s01e02.mkv")
         self.plot("It stops.", "episodes")
         self.pc.run("tmdb", "pick", series["id"], 52)
@@ -160,7 +160,7 @@ class TmdbTest(OutsideSite):
             self.until(title, lambda title=title: titles(self.view("series")) == [title])
             self.rescan()
             self.assertEqual(titles(self.view("favourites")), [title])
-            self.assertEqual(Phone().call("GET", f"shared/{secret}")["item"]["title"], title)
+            self.assertEqual(lan_phone().call("GET", f"shared/{secret}")["item"]["title"], title)
 
     @long_only  # The same pictures and plays by another route.
     def test_a_gateway_gets_the_pictures_and_its_plays_are_scrobbled(self):

@@ -9,8 +9,9 @@ import unittest
 import zlib
 
 from access.family_site import FamilySite, ffmpeg, make_song, titles
+from cluster import PROGRAM
+from harness import NOT_FOUND, USAGE
 from home.backup_site import crc32c
-from servers.serve_test import NOT_FOUND, PROGRAM, USAGE
 from suite import long_only, sweep
 
 HEAD = {"format": "hearth personal data", "version": 1}

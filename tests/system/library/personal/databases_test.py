@@ -10,16 +10,9 @@ from pathlib import Path
 from typing import Any
 
 from access.family_site import FamilySite, ffmpeg, titles
-from home.setup_test import LINK, Browser
-from library.personal.server_databases import (
-    PLEX,
-    expected,
-    history,
-    insert,
-    write_jellyfin,
-    write_media,
-    write_plex,
-)
+from harness import LINK, Browser
+from library.personal.server_databases import (PLEX, expected, history, insert, write_jellyfin,
+                                               write_media, write_plex)
 from people import USAGE
 
 

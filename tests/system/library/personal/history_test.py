@@ -5,7 +5,7 @@ import re
 import unittest
 from typing import Any
 
-from library.personal.works_test import WorksSite
+from library.personal.works_site import WorksSite
 from web.page_music_library import song
 
 Json = dict[str, Any]
@@ -71,7 +71,7 @@ class UndoTest(HistorySite):
         jump = self.history()[0]
         self.assertEqual((jump["kind"], jump["item"]["title"], jump["file"]["title"],
                           jump["positionMs"]), ("jump", "Saga", "Part 3", 120_000))
-        self.pc.up("--standalone", "--media", self.music).scanned()
+        self.pc.up("--standalone", "--media", self.music).settle()
         self.undo(jump)
         self.assertEqual(self.marks(), before)
         queue = self.pc.call("GET", "queue")
@@ -178,7 +178,7 @@ class BoundsTest(HistorySite):
         before = self.history()
         for at in range(210):
             self.place("Salt", 100 + 900 * (at % 2), 8 * HOUR - 60_000 * at)
-        self.pc.up("--standalone", "--media", self.music).scanned()
+        self.pc.up("--standalone", "--media", self.music).settle()
         after = self.history()
         self.assertEqual((len(after), after[-3:]), (200, before))
 
@@ -231,7 +231,7 @@ class ForgettingTest(HistorySite):
         self.assertNotRegex(str(self.pc.call("GET", "personal")), "Daisy|Meadow")
         self.pc.call("POST", "history/remove", {"changes": ["soon"]}, 400)
         self.pc.call("DELETE", "history", status=204)
-        self.pc.up("--standalone", "--media", self.music).scanned()
+        self.pc.up("--standalone", "--media", self.music).settle()
         self.assertEqual((self.history(), self.marks()), ([], marks))
         self.assertNotIn("history", self.pc.call("GET", "personal"))
 

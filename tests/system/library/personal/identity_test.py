@@ -8,7 +8,7 @@ import unittest
 from access.link_model_disk import exif
 from cluster import wait_for
 from ffmpeg_tools import make
-from library.personal.works_test import WorksSite
+from library.personal.works_site import WorksSite
 
 
 class IdentitySite(WorksSite):
@@ -80,14 +80,14 @@ class VideosTest(IdentitySite):
         self.pc.rescan()
         exported = self.pc.call("GET", "personal")
         self.music = shutil.copytree(self.music, self.work / "Other")
-        self.pc = self.home("other").up("--standalone", "--media", self.music).scanned()
+        self.pc = self.home("other").up("--standalone", "--media", self.music).settle()
         self.pc.call("POST", "personal", exported)
         for _ in range(2):
             self.assertCountEqual(
                 [(each["series"], each["episode"]) for each in self.pc.view("next-up")],
                 [("Quay", 2), ("Coral", 3)],
             )
-            self.pc.up().scanned()
+            self.pc.up().settle()
 
     def test_hidden_folders_keep_two_series_of_one_title_apart(self):
         seasons = [f"TV/Quay ({year})/Season 1" for year in (2001, 2005)]
@@ -102,7 +102,7 @@ class VideosTest(IdentitySite):
     def test_a_copy_gets_the_marks_however_late_the_original_is_deleted(self):
         self.favour(self.add("Videos/beach.mkv")["id"])
         shutil.copytree(self.music / "Videos", self.music / "Copies")
-        self.pc.up().scanned()
+        self.pc.up().settle()
         self.move("Videos")
         self.assertEqual(self.favourites("id"), [self.item("Copies/beach.mkv")["id"]])
 

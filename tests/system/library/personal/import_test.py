@@ -6,10 +6,10 @@ import unicodedata
 import unittest
 
 from access.family_site import FamilySite, ffmpeg, titles
-from home.lan_test import ORIGIN
 from library.personal.itunes_library import library_xml, location
 from library.personal.other_servers import SubsonicServer, serving
 from outputs.dlna_site import write_track
+from outputs.friends_lan import ORIGIN
 from people import NOT_FOUND, USAGE
 
 PLAYED = "2020-09-13T12:26:40Z"

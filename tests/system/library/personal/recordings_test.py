@@ -6,7 +6,7 @@ import shutil
 import unittest
 
 from access.family_site import FamilySite, ffmpeg, make_song, retag, titles
-from servers.serve_test import CONFLICT, USAGE
+from harness import CONFLICT, USAGE
 from suite import long_only, sweep
 
 TAGS = {"artist": "Ann", "album": "First"}

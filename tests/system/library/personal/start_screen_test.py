@@ -8,7 +8,7 @@ import os
 import random
 import unittest
 
-from library.personal.works_test import WorksSite
+from library.personal.works_site import WorksSite
 from suite import sweep
 
 FIRST_SEED = int(os.environ.get("HEARTH_SEED", "1"))
@@ -142,7 +142,7 @@ class StartScreenTest(WorksSite):
         for seed in SEEDS:
             self.pc.stop()
             self.pc.data.rename(self.work / f"before week {seed}")
-            week = Week(self.pc.up("--standalone", "--media", self.music).scanned(), seed)
+            week = Week(self.pc.up("--standalone", "--media", self.music).settle(), seed)
             while week.age_ms > 8 * 60 * MINUTE:
                 week.sit_down()
                 shown = [each["title"] for each in self.pc.view("continue")

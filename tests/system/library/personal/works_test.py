@@ -6,90 +6,16 @@ import shutil
 import unittest
 import urllib.parse
 
-from ffmpeg_tools import make
-from home.backup_site import HomeTest
+from library.personal.works_site import WorksSite, name_of
 
 CEREMONY, HOTEL = "Videos/Wedding (2019) - Ceremony.mkv", "Private/Wedding (2019) - Hotel.mkv"
 FOX, PRIVATE_FOX = "Films/Fox (2015) - 720p.mkv", "Private/Fox (2015) - 2160p.mkv"
 BETTER_FOX = "Films/Fox.2015.1080p.BluRay-ABC.mp4"
-RECORDING = "0b7e2c1a-5d34-4e0f-9a61-3c8d7f2e4b90"
 LATE = f"changeId={'5a' * 16}&ageMs=1"
-
-
-def name_of(path):
-    return path.rsplit("/", 1)[1]
 
 
 def with_id(path):
     return f"{path[:-4]} {{tmdb-7}}{path[-4:]}"
-
-
-class WorksSite(HomeTest):
-    def setUp(self):
-        super().setUp()
-        self.made = 0
-        self.pc.up("--standalone", "--media", self.music).scanned()
-
-    def write(self, path, rate=1, **tags):
-        """No two files have the same picture or sound."""
-        self.made += 1
-        source = (
-            f"anoisesrc=r=8000:d=1:seed={self.made}"
-            if tags
-            else f"color=#{self.made:x}00000:s=32x32:r={rate}:d=4"
-        )
-        made = make(
-            self.work / name_of(path),
-            [source],
-            " ".join(f"-metadata {key}={value}" for key, value in tags.items()),
-        )
-        (self.music / path).parent.mkdir(parents=True, exist_ok=True)
-        made.rename(self.music / path)
-
-    def add(self, *paths, **tags):
-        for path in paths:
-            self.write(path, **tags)
-        self.pc.rescan()
-        return self.item(paths[0])
-
-    def add_song(self, path, album="Shore", **tags):
-        return self.add(
-            path,
-            **{
-                "title": "Anchor",
-                "artist": "Ann",
-                "album": album,
-                "track": 1,
-                "MUSICBRAINZ_TRACKID": RECORDING,
-            }
-            | tags,
-        )
-
-    def move(self, path, to="../away"):
-        (self.music / path).rename(self.music / to)
-        self.pc.rescan()
-
-    def item(self, path):
-        item = None
-        for name in path.split("/"):
-            listed = self.pc.call("GET", f"items?parent={item['id']}" if item else "items")["items"]
-            (item,) = (each for each in listed if each.get("fileName", each["title"]) == name)
-        return item
-
-    def playlist(self, *items):
-        wish = {"name": "List", "items": [each["id"] for each in items]}
-        return self.pc.call("POST", "playlists", wish, 201)["id"]
-
-    def limit_ben(self, *folders):
-        """Returns a function that asks as Ben."""
-        ids = [self.item(each)["id"] for each in folders]
-        self.pc.call("POST", "persons", {"name": "Ben", "folders": ids}, 201)
-        url = self.pc.call("POST", "logins/invitations", {"person": "Ben"}, 201)["url"]
-        head = self.pc.at_public("/api/v1/session", body={"invitation": name_of(url)})[1]
-        cookie = re.search(r"=(\w+);", head["set-cookie"])[1]
-        return lambda path, body=None: json.loads(
-            self.pc.at_public(f"/api/v1/{self.pc.base}/{path}", cookie, body)[2] or "null"
-        )
 
 
 class LinksTest(WorksSite):
@@ -140,7 +66,7 @@ class LinksTest(WorksSite):
         heir = self.item(PRIVATE_FOX)["id"]
         entries = f"playlists/{playlist}/items"
         self.pc.call("PUT", entries, {"items": [self.item(CEREMONY)["id"], heir]})
-        self.pc.up().scanned()
+        self.pc.up().settle()
         self.assert_gives(CEREMONY)
         self.assertEqual(self.withheld(), [heir])
         self.pc.call("POST", entries, {"items": [heir]})
@@ -179,7 +105,7 @@ class LinksTest(WorksSite):
         self.pc.stop()
         self.pc.operate("backup", "restore", backup)
         (self.music / FOX).unlink()
-        self.pc.up().scanned()
+        self.pc.up().settle()
         self.assert_gives()
 
     def test_a_playlist_file_opens_no_heir_and_gets_its_file_back(self):
@@ -257,7 +183,7 @@ class HistoryTest(WorksSite):
         self.move("Shore")
         self.assertEqual(self.titles("favourites"), [])
         self.play("Hits/7.flac")
-        self.pc.up().scanned()
+        self.pc.up().settle()
         bring_back()
         (back,) = self.music.glob("Shore/*")
         self.assertEqual(self.plays(f"Shore/{back.name}", "Hits/7.flac"), [4, 2])
@@ -275,7 +201,7 @@ class HistoryTest(WorksSite):
         former = self.add(FOX)
         self.move(FOX)
         heir = self.add(BETTER_FOX)
-        self.pc.up().scanned()
+        self.pc.up().settle()
         for _ in range(2):
             self.pc.call("POST", f"items/{former['id']}/plays?{LATE}")
         self.assertEqual(self.plays(BETTER_FOX), [1])
@@ -354,7 +280,7 @@ class HistoryTest(WorksSite):
         exported = self.pc.call("GET", "personal")
         self.music, episode = self.work / "Other", "Shows/Quay/Season 1/Quay - S01E01 - Tide.mkv"
         self.write(BETTER_FOX)
-        self.pc = self.home("other").up("--standalone", "--media", self.music).scanned()
+        self.pc = self.home("other").up("--standalone", "--media", self.music).settle()
         self.assertEqual(len(self.pc.call("POST", "personal", exported)["missing"]), 1)
         self.add(episode)
         self.assertEqual(self.plays(BETTER_FOX, episode), [1, 1])
@@ -368,7 +294,7 @@ class HistoryTest(WorksSite):
         for n in (1, 0):
             shutil.copyfile(self.music / paths[n], self.music / paths[n + 1])
         self.write(paths[0])
-        self.pc.up().scanned()
+        self.pc.up().settle()
         self.assertEqual(self.plays(*paths), [0, 2, 1])
 
     def test_next_up_survives_a_deleted_episode_and_a_renamed_folder(self):
@@ -377,7 +303,7 @@ class HistoryTest(WorksSite):
         self.move("TV/Quay/Season 1/S01E02.mkv")
         self.assertEqual(self.titles("next-up"), ["Episode 3"])
         self.move("TV/Quay", "TV/Quay (2019)")
-        self.pc.up().scanned()
+        self.pc.up().settle()
         self.assertEqual(self.titles("next-up"), ["Episode 3"])
 
     def test_next_up_follows_a_second_viewing(self):
@@ -396,7 +322,7 @@ class HistoryTest(WorksSite):
         self.assertTrue(
             self.pc.call("PUT", f"items/{first['seriesId']}/hidden")["hiddenFromNextUp"]
         )
-        self.pc.up().scanned()
+        self.pc.up().settle()
         self.assertEqual(self.titles("next-up"), [])
         self.play("TV/Quay/S01E02.mkv")
         self.assertEqual(self.titles("next-up"), ["Episode 3"])
