@@ -67,7 +67,9 @@ void TilePreparer::take(const ScanInput& report) {
 
 bool TilePreparer::wait_until_done(std::chrono::seconds timeout) {
   std::unique_lock lock(mutex_);
-  return changed_.wait_for(lock, timeout, [this] { return disks_.empty(); });
+  return changed_.wait_for(lock, timeout, [this] {
+    return std::ranges::none_of(disks_, [](const auto& each) { return each.second.is_scanned; });
+  });
 }
 
 void TilePreparer::note(const FileProbed& probed, std::uint64_t run) {

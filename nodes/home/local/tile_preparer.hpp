@@ -33,8 +33,8 @@ class TilePreparer final {
 
   /// Takes each report of the scanner, and returns at once.
   void take(const ScanInput& report);
-  /// Waits at most `timeout` until nothing is left to prepare. The preparer's thread then sleeps
-  /// until the next scan.
+  /// Waits at most `timeout` until nothing is left to prepare for the scans that have ended. The
+  /// preparer's thread then sleeps until the next scan ends.
   [[nodiscard]] bool wait_until_done(std::chrono::seconds timeout);
 
  private:

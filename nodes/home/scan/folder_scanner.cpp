@@ -290,6 +290,8 @@ class FolderScanner {
     const std::lock_guard lock(hub_.mutex);
     const bool is_due = awaits_order_ || mailbox_.has_order || watcher_.settles_at().has_value();
     mailbox_.phase = !is_running_ && is_due ? ScanPhase::walking : phase_;
+    mailbox_.has_work = is_running_ || is_due || watcher_.holds_changes();
+    mailbox_.watch = watcher_.descriptor();
     mailbox_.progress = progress_;
     mailbox_.worker_pids.clear();
     for (const auto& lane : lanes) {

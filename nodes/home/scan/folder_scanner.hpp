@@ -33,6 +33,8 @@ struct FolderMailbox {
   ScanPhase phase = ScanPhase::walking;
   ScanProgress progress;  ///< Of a requested run.
   std::vector<int> worker_pids;
+  bool has_work = true;  ///< A run or a change was pending when the thread last began to rest.
+  int watch = -1;        ///< The inotify descriptor of the thread, which is open until it stops.
   Millis silence{0};
   bool is_stalled = false;
   bool has_ended = false;

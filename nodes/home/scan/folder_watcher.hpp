@@ -37,6 +37,10 @@ class FolderWatcher {
   /// When `take_settled` will have something. Nothing: no change is waiting.
   [[nodiscard]] std::optional<Instant> settles_at() const;
   [[nodiscard]] std::optional<ScanScope> take_settled(Instant now);
+  /// Whether some change has been read that `take_settled` has not returned yet.
+  [[nodiscard]] bool holds_changes() const {
+    return !changed_.paths.empty() || !writing_.empty() || !changed_by_database_.empty();
+  }
 
   [[nodiscard]] bool is_being_written(const std::string& path) const {
     return writing_.contains(path);

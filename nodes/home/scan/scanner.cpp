@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <poll.h>
 #include <sys/eventfd.h>
 #include <thread>
 #include <utility>
@@ -23,6 +24,13 @@ constexpr Millis stalled_after{30'000};
 
 void wake_folder(const FolderMailbox& mailbox) {
   static_cast<void>(::eventfd_write(mailbox.wake.get(), 1));
+}
+
+/// The order of these checks matters. A thread ends its rest before it reads an event, and updates
+/// `has_work` before it rests again, so every change shows in at least one of them.
+bool is_busy(const FolderMailbox& mailbox) {
+  pollfd events{mailbox.watch, POLLIN, 0};
+  return ::poll(&events, 1, 0) != 0 || !mailbox.is_resting || mailbox.has_work;
 }
 
 }  // namespace
@@ -66,6 +74,7 @@ class Scanner::Threads final {
     mailbox->run = order.run;
     mailbox->order = std::move(order);
     mailbox->has_order = true;
+    mailbox->has_work = true;
     mailbox->phase = ScanPhase::walking;
     wake_folder(*mailbox);
   }
@@ -90,6 +99,12 @@ class Scanner::Threads final {
   }
 
   void note_use() { hub_->uses.fetch_add(1, std::memory_order_relaxed); }
+
+  [[nodiscard]] bool has_work() const {
+    const std::lock_guard lock(hub_->mutex);
+    return std::ranges::any_of(hub_->folders,
+                               [](const auto& entry) { return is_busy(*entry.second); });
+  }
 
   [[nodiscard]] std::vector<int> worker_pids() const {
     const std::lock_guard lock(hub_->mutex);
@@ -193,6 +208,10 @@ void Scanner::forget(const ForgetFolder& order) {
 
 void Scanner::note_use() {
   threads_->note_use();
+}
+
+bool Scanner::has_work() const {
+  return threads_->has_work();
 }
 
 std::vector<int> Scanner::worker_pids() const {

@@ -59,6 +59,9 @@ class Scanner final {
   /// Somebody looks into the library, so changes that the kernel does not report matter now.
   void note_use();
 
+  /// Whether a media folder is being scanned, or has a change that is not scanned yet. A change
+  /// counts from the moment that the kernel has queued its event.
+  [[nodiscard]] bool has_work() const;
   /// Process ids of the workers that are alive. For tests and metrics.
   [[nodiscard]] std::vector<int> worker_pids() const;
 
