@@ -4,6 +4,7 @@ HEARTH_PROGRAM names the program, HEARTH_MEDIA the demo library (made by deploy/
 """
 
 import contextlib
+import functools
 import hashlib
 import http.client
 import itertools
@@ -54,45 +55,58 @@ def wait_for(what, condition, *, pause=0.05):
         time.sleep(pause)
 
 
-def work_pending(admin_address):
+def work_pending(admin_address, *, tiles=True):
     """Reads the gauge `hearth_library_work_pending` at a home's admin port, which must have it."""
-    return metrics_at(admin_address)["hearth_library_work_pending"]
+    samples = samples_at(admin_address)
+    kinds = ("scan", "tiles") if tiles else ("scan",)
+    return sum(samples[f'hearth_library_work_pending{{work="{kind}"}}'] for kind in kinds)
 
 
-def settle(read_scan, *, gauge, run=1):
+def settle(read_scan, *, gauge, run=1, tiles=True):
     """Waits until a library has settled: the scan `run` has ended, no other one runs or is due,
     and the tiles are prepared. Most tests call `Home.settle` or `Cluster.settle`.
 
     `read_scan` returns the answer of GET .../scan, or None while the home is not reached. The
     `scan` in a list of homes has no number, and needs `run=0`.
 
-    `gauge` returns the home's `work_pending`. None waits only for the scan, which is for an earlier
-    release and for an admin port that is out of reach. It is also for tests in which the gauge
-    stays up: a drive hangs, a file is open for writing, or tiles pause for 10 s after a stream.
+    `gauge` returns the home's `work_pending`. None misses a scan that is still to come. It is for
+    an earlier release, for an admin port that is out of reach, and for tests in which a scan stays
+    due because a drive hangs or a file is open for writing.
+
+    `tiles=False` is passed on to `gauge`, and does not wait for the tiles. Use it after the home
+    has served content, because the tiles then pause for 10 s.
     """
+    def is_pending():
+        return gauge is not None and (gauge() if tiles else gauge(tiles=False))
+
     def is_scanned():
         scan = read_scan()
         return scan and scan["state"] == "idle" and (run == 0 or scan["finished"] >= run)
 
     def has_settled():
         # The second read makes sure that the home's actor has taken the scanner's last report.
-        return is_scanned() and (gauge is None or (gauge() == 0 and is_scanned()))
+        return is_scanned() and not is_pending() and is_scanned()
 
     wait_for("the library to settle", has_settled, pause=0.1)
 
 
-def metrics_at(admin_address):
-    """Sums of the samples of each metric, labels left out."""
+def samples_at(admin_address):
+    """The value of each sample of a process, by its name and labels."""
     host, port = admin_address.rsplit(":", 1)
     connection = http.client.HTTPConnection(host, int(port), timeout=PATIENCE)
     connection.request("GET", "/metrics")
-    sums = {}
-    for line in connection.getresponse().read().decode().splitlines():
-        if line and not line.startswith("#"):
-            name, value = line.rsplit(" ", 1)
-            name = name.split("{")[0]
-            sums[name] = sums.get(name, 0) + float(value)
+    lines = connection.getresponse().read().decode().splitlines()
     connection.close()
+    samples = (line.rsplit(" ", 1) for line in lines if line and not line.startswith("#"))
+    return {name: float(value) for name, value in samples}
+
+
+def metrics_at(admin_address):
+    """Sums of the samples of each metric, labels left out."""
+    sums = {}
+    for sample, value in samples_at(admin_address).items():
+        name = sample.split("{")[0]
+        sums[name] = sums.get(name, 0) + value
     return sums
 
 
@@ -294,17 +308,18 @@ class Cluster:
     def home_admin(self):
         return self.one("home")["admin"]
 
-    def settle(self, run=1):
+    def settle(self, run=1, *, tiles=True):
         path = f"homes/{self.home()['id']}/scan"
-        settle(lambda: self.api(path), gauge=lambda: work_pending(self.home_admin()), run=run)
+        gauge = functools.partial(work_pending, self.home_admin())
+        settle(lambda: self.api(path), gauge=gauge, run=run, tiles=tiles)
         return self
 
-    def rescan(self):
+    def rescan(self, *, tiles=True):
         path = f"/api/v1/homes/{self.home()['id']}/rescan"
         status, _, body = self.request(path, method="POST")
         if status != 202:
             raise Refused(path, status, body)
-        return self.settle(json.loads(body)["run"])
+        return self.settle(json.loads(body)["run"], tiles=tiles)
 
     def scanned(self, total):
         """Waits until the library has settled. It must then hold at least `total` media files."""

@@ -26,7 +26,7 @@ class ChosenFilesTest(unittest.TestCase):
 
     def items(self):
         """The owner's, by their content, after a scan."""
-        self.pc.rescan(gauge=False)  # Tiles pause after each download.
+        self.pc.rescan(tiles=False)
         return {
             self.disk.at.get((folder["title"], item.get("fileName"))): item
             for folder in self.pc.call("GET", "items")["items"]
@@ -92,7 +92,7 @@ class ChosenFilesTest(unittest.TestCase):
         self.assert_gives(withheld=[self.disk.write("Camera", "Scan.jpg")])
         checks = [self.listed(link)["check"] for link in self.links]
         later = self.disk.write("Camera", "Scan.jpg")
-        self.pc.rescan(gauge=False)  # Tiles pause after each download.
+        self.pc.rescan(tiles=False)
         for link, check in zip(self.links, checks, strict=True):
             self.pc.call("POST", f"links/{link['id']}/confirm", {"check": check}, 409)
             self.pc.call("POST", f"links/{link['id']}/confirm", {"check": "all"}, 400)

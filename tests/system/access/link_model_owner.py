@@ -317,7 +317,7 @@ class Owner:
 
     def unplug(self):
         self.disk.root.rename(self.work / "Unplugged")
-        self.pc.rescan(gauge=False)  # Tiles pause after each download.
+        self.pc.rescan(tiles=False)
         (self.work / "Unplugged").rename(self.disk.root)
         return "unplug the drive for a scan"
 
@@ -355,7 +355,7 @@ class Owner:
         told = self.opening.pop(0)() if self.opening else None
         while not told:
             told = self.chance.choices(list(self.STEPS), self.STEPS.values())[0](self)
-        self.pc.rescan(gauge=False)  # Tiles pause after each download.
+        self.pc.rescan(tiles=False)
         self.note_scan()
         for link in self.links:
             # A stand-in leaves the owner's own album when the deleted file returns.

@@ -104,7 +104,7 @@ class PrivateOwner(Owner):
     def link_memo(self):
         """A recording without tags has no better copy."""
         memo = self.disk.write("Shore", "Memo.wav")
-        self.pc.rescan(gauge=False)  # Tiles pause after each download.
+        self.pc.rescan(tiles=False)
         self.note_scan()
         return self.share("file", self.items[memo]["id"], [memo])
 

@@ -81,15 +81,15 @@ class Home(Machine):
     def view(self, name):
         return self.call("GET", f"views/{name}?limit=500")["items"]
 
-    def settle(self, run=1, *, gauge=True):
+    def settle(self, run=1, *, gauge=True, tiles=True):
         """Waits until the library has settled. `cluster.settle` says what that means, and which
-        tests must do without the gauge. The program of an earlier release has none."""
+        tests must do without the gauge or the tiles. An earlier release has no gauge."""
         # A home that repairs its log restarts before it scans, and its API is away meanwhile.
         self.said("scan.finished")
         has_gauge = gauge and self.process.args[0] == PROGRAM
         settle(lambda: self.call("GET", "scan"), gauge=self.work_pending if has_gauge else None,
-               run=run)
+               run=run, tiles=tiles)
         return self
 
-    def rescan(self, *, gauge=True):
-        return self.settle(self.call("POST", "rescan", status=202)["run"], gauge=gauge)
+    def rescan(self, *, gauge=True, tiles=True):
+        return self.settle(self.call("POST", "rescan", status=202)["run"], gauge=gauge, tiles=tiles)

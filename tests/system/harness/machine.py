@@ -92,9 +92,9 @@ class Machine:
         samples = re.findall(rf"^{re.escape(name)}\S* (\S+)$", self.admin("/metrics"), re.MULTILINE)
         return sum(map(float, samples))
 
-    def work_pending(self):
+    def work_pending(self, *, tiles=True):
         """The gauge for `cluster.settle`, if the process is a home."""
-        return work_pending(self.admin_address())
+        return work_pending(self.admin_address(), tiles=tiles)
 
     def stop(self):
         if self.process and self.process.poll() is None:
