@@ -57,9 +57,11 @@ def wait_for(what, condition, *, pause=0.05):
 
 def work_pending(admin_address, *, tiles=True):
     """Reads the gauge `hearth_library_work_pending` at a home's admin port, which must have it."""
-    samples = samples_at(admin_address)
-    kinds = ("scan", "tiles") if tiles else ("scan",)
-    return sum(samples[f'hearth_library_work_pending{{work="{kind}"}}'] for kind in kinds)
+    pending = [value for sample, value in samples_at(admin_address).items()
+               if sample.startswith("hearth_library_work_pending")
+               and (tiles or 'work="tiles"' not in sample)]
+    assert pending, "the home has no gauge of pending work"
+    return sum(pending)
 
 
 def settle(read_scan, *, gauge, run=1, tiles=True):
