@@ -4,9 +4,8 @@ import json
 import subprocess
 import urllib.parse
 
-from cluster import settle
 from ffmpeg_tools import make
-from harness import LINK, Browser
+from harness import LINK, Home
 from outputs.friends_lan import ORIGIN, LanTest, lan_phone
 from people import holder_flags
 
@@ -40,26 +39,28 @@ def titles(items):
 
 
 class FamilySite(LanTest):
+    machine_type = Home
+
     def setUp(self):
         self.pc = self.machine("pc")
         self.media = self.pc.folder / "media"
         self.media.mkdir()
 
     def start(self):
-        self.pc.stop()
-        self.pc.start("home", "--standalone", "--lan", "auto", "--media", self.media,
-                      until="node.ready")
-        self.rescan()
+        self.pc.up("--standalone", "--lan", "auto", "--media", self.media).said("node.ready")
+        self.pc.rescan()
+
+    def running_home(self):
+        """Returns the home with its page open, also if a case has started it with other flags."""
+        link = self.pc.said(LINK)[1]
+        return self.pc if link == self.pc.link else self.pc.open_page(link)
 
     def at_home(self, method, path, status=200):
         """Calls the API below the home's own path, which is far cheaper than a command."""
-        page = Browser(self.pc.said(LINK)[1])
-        home = page.get("homes")["homes"][0]["id"]
-        return page.call(method, f"homes/{home}/{path}", status=status)
+        return self.running_home().call(method, path, status=status)
 
     def rescan(self):
-        run = self.at_home("POST", "rescan", 202)["run"]
-        settle(lambda: self.at_home("GET", "scan"), gauge=self.pc.work_pending, run=run)
+        self.running_home().rescan(tiles=False)
 
     def ask(self, *words):
         return self.pc.ask(*words)

@@ -44,7 +44,9 @@ class Home(Machine):
         self.stop_cleanly()
 
     def admin_address(self):
-        return f"127.0.0.1:{self.admin_port}"
+        chosen = f"127.0.0.1:{self.admin_port}"
+        is_given = not self.process or chosen in self.process.args  # `start` omits `flags`.
+        return chosen if is_given else super().admin_address()
 
     def up(self, *flags):
         """Starts or restarts the home, with further flags for this start only."""

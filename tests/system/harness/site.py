@@ -51,7 +51,7 @@ class Site(unittest.TestCase):
     """
 
     maxDiff = None
-    home_type = Home
+    machine_type, home_type = Machine, Home
     work = WorkFolder()
 
     @OfCaseOrClass
@@ -62,8 +62,8 @@ class Site(unittest.TestCase):
         return (work if is_owner else new_folder(self, work)) / name
 
     @OfCaseOrClass
-    def machine(self, name, kind=Machine):
-        machine = kind(self.folder_for(name))
+    def machine(self, name, kind=None):
+        machine = (kind or self.machine_type)(self.folder_for(name))
         clean_up_after(self, machine.stop)
         return machine
 
