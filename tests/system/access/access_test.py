@@ -4,16 +4,15 @@ import hashlib
 import http.client
 import json
 import os
-import pathlib
 import shutil
 import subprocess
-import tempfile
 import unittest
 import urllib.parse
 
 from access.streams import PAGE, PUBLIC, StreamTest, token_in
 from cluster import (MEDIA, PROGRAM, Cluster, EdgeCluster, free_port, https_connection,
                      in_background, media_files, padded_film, timed, wait_for)
+from harness import Site
 from people import AUTH, NOT_FOUND, OK, USAGE, Person, Waiting
 from suite import PATIENCE
 
@@ -27,15 +26,12 @@ def rest(method, password, salt="c19b2d", **more):
     return f"/rest/{method}?" + urllib.parse.urlencode({**query, **more})
 
 
-class AccessTest(StreamTest):
+class AccessTest(Site, StreamTest):
     """Ann's home stands behind a reverse proxy, whose part the test plays. Bob is her friend."""
 
     @classmethod
     def setUpClass(cls):
-        cls.work = pathlib.Path(tempfile.mkdtemp(prefix="hearth-access-"))
-        cls.addClassCleanup(shutil.rmtree, cls.work, ignore_errors=True)
-        media = cls.work / "media"
-        shutil.copytree(MEDIA, media)
+        media = shutil.copytree(MEDIA, cls.work / "media")
         padded_film(media / "Films" / "Big.mp4", 96)
         cls.cluster = Cluster([ALBUM], regions="eu")
         cls.addClassCleanup(cls.cluster.close)
@@ -319,11 +315,10 @@ class AccessTest(StreamTest):
         self.assertEqual(self.cluster.request(link["mediaUrl"])[0], 404)
 
 
-class ThroughTheEdgeTest(StreamTest):
+class ThroughTheEdgeTest(Site, StreamTest):
     def test_what_the_relays_have_buffered_does_not_outlast_a_revocation(self):
-        media = self.enterContext(tempfile.TemporaryDirectory(prefix="hearth-access-"))
-        padded_film(pathlib.Path(media) / "Big.mp4", 96)
-        cluster = EdgeCluster([media])
+        padded_film(self.work / "Big.mp4", 96)
+        cluster = EdgeCluster([self.work])
         self.addCleanup(cluster.close)
         film = cluster.start().scanned(1).media_items()[0]["id"]
         status = json.loads(cluster.run("https", "status", "--json").stdout)

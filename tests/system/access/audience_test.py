@@ -1,7 +1,6 @@
 """Walks every operation of openapi.json as every kind of user, at every address."""
 
 import collections
-import http.client
 import itertools
 import json
 import pathlib
@@ -10,12 +9,13 @@ import unittest
 import urllib.parse
 
 from access.family_site import make_song
-from cluster import free_port, wait_for
-from harness import Site
-from suite import PATIENCE, sweep
+from access.interfaces_site import HOST, Attic
+from access.streams import token_in
+from cluster import wait_for
+from harness import Site, plain_request
+from suite import sweep
 
 KINDS = {"local", "owner", "person", "guest", "screen", "link", "anybody"}
-HOST = "attic.test"
 # What is answered before a route's handler runs. Any other answer is the handler's.
 REFUSALS = re.compile(rb'"status":(401|405)|nothing at this path|This link is incomplete|'
                       rb'this login may not do that|too_many_attempts')
@@ -32,10 +32,6 @@ User = collections.namedtuple("User", "secret kind addresses sees_all",
                               defaults=("anybody", (), False))
 
 
-def last_part(url):
-    return url.rsplit("/", 1)[1]
-
-
 class AudienceTest(Site):
     """Ann has a home and a gateway, and shares the folder Kids with Bob."""
 
@@ -43,32 +39,16 @@ class AudienceTest(Site):
     def setUpClass(cls):
         make_song(cls.work / "media/Kids/Rhyme.mp3", 300)
         make_song(cls.work / "media/Private/Diary.mp3", 400)
-        server, pc, laptop, bob = map(cls.machine, ("server", "pc", "laptop", "bob"))
-        join = ["--join", server.start("serve", "--public", "localhost:21000",
-                                       until=r"hearth://\S+")[0]]
-        cls.ports = {name: free_port() for name in ("home", "public", "gateway")}
-        at = {name: f"127.0.0.1:{port}" for name, port in cls.ports.items()}
-        pc.start("home", *join, "--account", "ann", "--name", "Attic", "--admin", "127.0.0.1:0",
-                 "--media", cls.work / "media", "--http", at["home"], "--lan", "lo",
-                 "--public-url", f"https://{HOST}", "--public-listen", at["public"],
-                 until="node.ready")
-        code = laptop.start("gateway", *join, "--admin", "127.0.0.1:0", "--http", at["gateway"],
-                            until=r"code +(\S+)")[1]
-        pc.run("pair", code, "--yes")
-        laptop.said("node.ready")
-        cls.token = (pc.data / "token").read_text().strip()
-        cls.ports["lan"] = urllib.parse.urlsplit(cls.call("GET", "lan")["url"]).port
-        cls.home = cls.call("GET", "homes")["homes"][0]["id"]
+        attic = Attic(cls)
+        cls.ports, cls.home_id, cls.token = attic.ports, attic.home, attic.pc.api_token()
         cls.private, cls.kids = cls.find("Diary")["id"], cls.find("Rhyme")["parent"]
-        bob.run("account", "create", "bob", "--recovery-key-file", "key", *join)
-        pc.run("share", "create", "Attic:Kids", "--to", "bob", "--yes")
+        bob = attic.friend
+        attic.pc.run("share", "create", "Attic:Kids", "--to", "bob", "--yes")
         wait_for("the share", lambda: bob.attempt("login", "ls").returncode == 0, pause=0.5)
-        wait_for("the gateway", lambda: laptop.attempt("library", "ls").returncode == 0, pause=0.5)
         cls.users = {
             "the home's token": User(cls.token, "local", ["home"], True),
-            "the gateway's token": User((laptop.data / "token").read_text().strip(), "local",
-                                        ["gateway"], True),
-            **cls.logins(json.loads(bob.run("login", "invite", "--json")))}
+            "the gateway's token": User(attic.laptop.api_token(), "local", ["gateway"], True),
+            **cls.logins(bob.ask("login", "invite"))}
         cls.users.update(cls.others(cls.users["the owner's login"].secret))
         cls.operations = {
             (method.upper(), path): operation
@@ -77,12 +57,12 @@ class AudienceTest(Site):
 
     @classmethod
     def find(cls, title):
-        return wait_for(title, lambda: cls.call("GET", f"~/search?q={title}")["items"])[0]
+        return cls.call("GET", f"~/search?q={title}")["items"][0]
 
     @classmethod
     def sign_in(cls, invitation):
         head = cls.send("public", "", "POST", "/api/v1/session",
-                        {"invitation": last_part(invitation["url"])})[1]
+                        {"invitation": token_in(invitation["url"])})[1]
         return re.search(r"=(\w+);", head["set-cookie"])[1]
 
     @classmethod
@@ -126,10 +106,10 @@ class AudienceTest(Site):
         assert cls.send("public", "", "GET", urllib.parse.urlsplit(signed).path)[0] == 200
         ping = f"/rest/ping?v=1.16.1&c=test&apiKey={password}"
         assert tv_token and b'"ok"' in cls.send("lan", "", "GET", ping)[2]
-        return {"a link's guest": User(last_part(link), "link", list(cls.ports)),
+        return {"a link's guest": User(token_in(link), "link", list(cls.ports)),
                 "an app password": User(password),
                 "a TV app": User(cls.tv_token(password)),
-                "an invitation": User(last_part(invitation)),
+                "an invitation": User(token_in(invitation)),
                 "a temporary screen": User(cls.screen()[0]),
                 "the household's TV": User(tv_token), "the page of that TV": User(tv_secret),
                 "a signed URL": User(re.search(r"/cast/media/(\w+)", signed)[1])}
@@ -145,25 +125,20 @@ class AudienceTest(Site):
             headers["Cookie"] = "; ".join(f"{name}={secret}" for name in names)
             headers["Authorization"] = f"Bearer {secret}"
             headers["X-Emby-Token"] = secret
-        connection = http.client.HTTPConnection("127.0.0.1", cls.ports[address], timeout=PATIENCE)
-        try:
-            connection.request(method, path, None if body is None else json.dumps(body), headers)
-            answer = connection.getresponse()
-            return answer.status, answer.headers, answer.read()
-        finally:
-            connection.close()
+        return plain_request(cls.ports[address], path, headers, method,
+                             None if body is None else json.dumps(body))
 
     @classmethod
     def call(cls, method, path, body=None, address="home", secret=None):
         if path.startswith("~"):
-            path = f"homes/{cls.home}{path[1:]}"
+            path = f"homes/{cls.home_id}{path[1:]}"
         status, _, text = cls.send(address, secret or cls.token, method, f"/api/v1/{path}", body)
         assert status < 300, (path, status, text)
         return json.loads(text or "null")
 
     def try_operation(self, address, user, method, path):
         """Returns the answer's body. No operation takes the list that is sent as the body."""
-        values = {"home": self.home, "item": self.private, "view": "tracks",
+        values = {"home": self.home_id, "item": self.private, "view": "tracks",
                   "secret": user.secret or "x"}
         target = re.sub(r"\{(\w+)\}", lambda name: values.get(name[1], "x"), path)
         return self.send(address, user.secret, method, target, None if method == "GET" else [])[2]
@@ -215,6 +190,7 @@ class AudienceTest(Site):
     def test_jellyfins_routes_serve_only_a_tv_apps_token_or_its_ids(self):
         diary = self.tv_songs(self.users["a TV app"].secret)["Diary"]
         others = [user for name, user in self.users.items() if name != "a TV app"]
+        private = rf"Attic|Diary|\b(ann|Ben)\b|{self.home_id[:16]}"
         turns = itertools.cycle(itertools.product(others, ("lan", "public")))
         for method, route, path in self.jellyfin_routes(diary):
             expected = {200} if JELLYFIN_OPEN.match(route) else {401, 429}
@@ -224,7 +200,7 @@ class AudienceTest(Site):
             for user, address in itertools.islice(turns, sweep(3, 2 * len(others))):
                 status, _, body = self.send(address, user.secret, method, path)
                 self.assertIn(status, expected, (route, user, address))
-                self.assertNotRegex(body.decode(), rf"Attic|Diary|\b(ann|Ben)\b|{self.home[:16]}")
+                self.assertNotRegex(body.decode(), private)
             for address in ("home", "gateway"):
                 status = self.send(address, self.users["a TV app"].secret, method, path)[0]
                 self.assertEqual(status, 401, (route, address))
@@ -279,7 +255,8 @@ class AudienceTest(Site):
             return json.loads(self.send("lan", "", "GET", f"/cast/proof/{challenge}")[2])["proof"]
 
         def status(address, item):
-            return self.send(address, "", "GET", f"/cast/media/{way['key']}/{self.home}/{item}")[0]
+            path = f"/cast/media/{way['key']}/{self.home_id}/{item}"
+            return self.send(address, "", "GET", path)[0]
 
         self.assertEqual(urllib.parse.urlsplit(way["url"]).port, self.ports["lan"])
         self.assertEqual((proof("abc") == way["proof"], proof("abd") == way["proof"]),
@@ -294,7 +271,7 @@ class AudienceTest(Site):
 
     def test_a_persons_login_has_one_twin_on_the_wifi_that_ends_with_it(self):
         def make_twin():
-            token = last_part(self.call("POST", "wifi/invitation", None, "public", login)["url"])
+            token = token_in(self.call("POST", "wifi/invitation", None, "public", login)["url"])
             head = self.send("lan", "", "POST", "/api/v1/session", {"invitation": token})[1]
             return re.search(r"=(\w+);", head["set-cookie"])[1]
 

@@ -1,24 +1,21 @@
 """Single cases of the rule that a link gives only what its owner chose."""
 
 import json
-import pathlib
 import shutil
-import tempfile
 import unittest
 import urllib.parse
 
 from access.link_model_disk import Disk, wav
+from harness import Site
 from home.backup_site import PublicHome
 
 WEDDING, ORIGINAL = "Wedding (2019).mkv", "Wedding (2019) original.mkv"
 FOX, BETTER_FOX = (f"Fox (2015) {{tmdb-7}} - {size}p.mkv" for size in (720, 1080))
 
 
-class ChosenFilesTest(unittest.TestCase):
+class ChosenFilesTest(Site):
     def setUp(self):
-        work = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory(prefix="hearth-")))
-        self.disk, self.pc = Disk(work), PublicHome(work / "pc")
-        self.addCleanup(self.pc.stop)
+        self.disk, self.pc = Disk(self.work), self.machine("pc", PublicHome)
         self.start()
 
     def start(self):

@@ -4,11 +4,11 @@ import json
 import re
 import urllib.parse
 
-from access.family_site import make_song
+from access.family_site import make_song, titles
 from access.model_users import App, TvApp, User
 from access.placed_media import make_trip
 from cluster import free_port, wait_for
-from harness import Machine, plain_request
+from harness import plain_request
 from outputs import upnp
 
 HOST = "attic.test"
@@ -35,20 +35,17 @@ class Json(User):
 class Commands:
     """`hearth` on the computer of a home or a gateway."""
 
-    def __init__(self, machine, *flags):
-        self.machine, self.flags = machine, flags
+    def __init__(self, machine):
+        self.machine = machine
 
     def attempt(self, *words):
-        return self.machine.attempt(*words, "--json", *self.flags)
-
-    def json(self, *words):
-        return json.loads(self.machine.run(*words, "--json", *self.flags))
+        return self.machine.attempt(*words, "--json")
 
     def titles(self, view):
-        return [item["title"] for item in self.json("library", "ls", "--view", view)["items"]]
+        return titles(self.machine.ask("library", "ls", "--view", view)["items"])
 
     def link(self, item):
-        return self.json("link", "create", item)["url"]
+        return self.machine.ask("link", "create", item)["url"]
 
 
 class Subsonic(App):
@@ -94,37 +91,37 @@ class Dlna:
                        if each.text("class").startswith(kind)})
 
 
-class FamilyInterfaces:
-    """Ann owns the home and a gateway. Ben is limited to the folder Kids, and so is DLNA."""
+class Attic:
+    """Ann's home with all its addresses, her gateway `laptop`, and the computer of her `friend`."""
 
-    def __init__(self, work, add_cleanup):
+    def __init__(self, site, *flags):
+        invitation, public = site.serve(), free_port()
+        self.pc, self.laptop, self.friend = site.home("pc"), *map(site.machine, ("laptop", "bob"))
+        self.pc.up("--join", invitation, "--account", "ann", "--name", "Attic", "--lan", "lo",
+                   "--media", site.work / "media", "--public-url", f"https://{HOST}",
+                   "--public-listen", f"127.0.0.1:{public}", *flags).settle()
+        self.home = self.pc.base.removeprefix("homes/")
+        self.ports = {"home": self.pc.port, "public": public,
+                      "gateway": self.laptop.start_gateway(invitation, self.pc),
+                      "lan": urllib.parse.urlsplit(self.pc.page.get("lan")["url"]).port}
+        self.friend.create_account("bob", invitation)
+        wait_for("the gateway", lambda: self.laptop.attempt("library", "ls").returncode == 0,
+                 pause=0.5)
+
+
+class FamilyInterfaces(Attic):
+    """Ben is limited to the folder Kids, and so is DLNA."""
+
+    def __init__(self, site):
+        media = site.work / "media"
         for pitch, path in enumerate(SONGS, 3):
             title = re.search(r"(\w+)\.mp3", path)[1]
-            make_song(work / "media" / path, 100 * pitch, title=title, album=title)
-        (work / "media/Kids/Old/.ignore").touch()
-        make_trip(work / "media/Trip", work)
-        server, self.pc, self.laptop, friend = machines = [
-            Machine(work / name) for name in ("server", "pc", "laptop", "friend")]
-        for machine in machines:
-            add_cleanup(machine.stop)
-        join = ["--join", server.start("serve", "--public", "localhost:21000",
-                                       until=r"hearth://\S+")[0]]
-        self.ports = {name: free_port() for name in ("home", "public", "gateway")}
-        at = {name: f"127.0.0.1:{port}" for name, port in self.ports.items()}
-        self.pc.start("home", *join, "--account", "ann", "--name", "Attic", "--admin",
-                      "127.0.0.1:0", "--media", work / "media", "--http", at["home"], "--lan", "lo",
-                      "--dlna", "lo", "--public-url", f"https://{HOST}", "--public-listen",
-                      at["public"], until="scan.finished")
-        code = self.laptop.start("gateway", *join, "--admin", "127.0.0.1:0", "--http",
-                                 at["gateway"], until=r"code +(\S+)")[1]
-        self.pc.run("pair", code, "--yes")
-        friend.run("account", "create", "bob", "--recovery-key-file", "key", *join)
-        wait_for("the gateway", lambda: self.laptop.attempt("library", "ls").returncode == 0)
-        self.home = ""
-        self.api, self.gateway = self.with_token("home", self.pc), self.with_token(
-            "gateway", self.laptop)
-        self.home = self.api.call("homes")["homes"][0]["id"]
-        self.ports["lan"] = urllib.parse.urlsplit(self.api.call("lan")["url"]).port
+            make_song(media / path, 100 * pitch, title=title, album=title)
+        (media / "Kids/Old/.ignore").touch()
+        make_trip(media / "Trip", site.work)
+        super().__init__(site, "--dlna", "lo")
+        self.api = self.with_token("home", self.pc)
+        self.gateway = self.with_token("gateway", self.laptop)
         self.ids = {item["title"]: item["id"]
                     for path in ("items", f"items?parent={self.top()}", "views/tracks")
                     for item in self.api.page(f"~/{path}")}
@@ -136,8 +133,8 @@ class FamilyInterfaces:
         return self.api.page("~/items")[0]["id"]
 
     def with_token(self, name, machine):
-        token = (machine.data / "token").read_text().strip()
-        return Json(self, name, self.ports[name], {"Authorization": f"Bearer {token}"})
+        headers = {"Authorization": f"Bearer {machine.api_token()}"}
+        return Json(self, name, self.ports[name], headers)
 
     def at_lan(self, path, body=None):
         return json.loads(plain_request(self.ports["lan"], path, {}, "POST",

@@ -8,14 +8,13 @@ import collections
 import json
 import pathlib
 import re
-import tempfile
 import unittest
 import urllib.parse
 
 from access.interfaces_site import Commands, FamilyInterfaces
 from access.model_users import Guest
 from access.placed_media import tells_place, urls_in
-from harness import Machine
+from harness import Site
 from outputs import upnp
 from releases.api_promises import METHODS, resolved
 
@@ -106,11 +105,10 @@ def operations():
 
 
 @unittest.skipUnless(upnp.has_own_network(), "SSDP needs a network namespace of its own")
-class InterfacesTest(unittest.TestCase):
+class InterfacesTest(Site):
     @classmethod
     def setUpClass(cls):
-        work = pathlib.Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
-        cls.site = site = FamilyInterfaces(work, cls.addClassCleanup)
+        cls.site = site = FamilyInterfaces(cls)
         rhyme = site.ids["Rhyme"]
         for name in ("Kept back", "Shown"):
             playlist = site.api.call("~/playlists", "POST", {"name": name, "items": [rhyme]})
@@ -174,13 +172,13 @@ class InterfacesTest(unittest.TestCase):
         self.assertEqual(self.given(), before)
 
 
-class TablesTest(unittest.TestCase):
+class TablesTest(Site):
     def test_they_have_every_route_that_says_who_gets_how_much(self):
         asked = {slip.route.split("?")[0] for slip in SLIPS} | OTHER_ROUTES
         self.assertEqual({route for route, _, words in operations() if words}, asked)
 
     def test_they_have_every_command_that_says_so(self):
-        machine = Machine(pathlib.Path(self.enterContext(tempfile.TemporaryDirectory())) / "pc")
+        machine = self.machine("pc")
         found, waiting = set(), [[]]
         for words in waiting:
             shown = machine.run(*words, "--help")

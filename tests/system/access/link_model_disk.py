@@ -1,9 +1,9 @@
 """A media folder for the model of links. It knows every content by its bytes."""
 
 import dataclasses
-import random
 import struct
 
+from access.model_media import noise_wav
 from ffmpeg_tools import make
 
 PRIVATE = "Private"
@@ -41,18 +41,8 @@ def exif(number):
 
 
 def wav(number, title):
-    def chunk(kind, data):
-        return kind + struct.pack("<I", len(data)) + data + bytes(len(data) % 2)
-
     tags = {b"INAM": title, b"IART": "Ann", b"IPRD": "Shore"} if title else {}
-    info = b"".join(chunk(name, f"{text}\0".encode()) for name, text in tags.items())
-    return chunk(
-        b"RIFF",
-        b"WAVE"
-        + chunk(b"fmt ", struct.pack("<HHIIHH", 1, 1, 8000, 16000, 2, 16))
-        + chunk(b"LIST", b"INFO" + info)
-        + chunk(b"data", random.Random(number).randbytes(16000)),
-    )
+    return noise_wav(number, 16000, tags)
 
 
 @dataclasses.dataclass(eq=False, repr=False)

@@ -1,25 +1,30 @@
 """A link tells no guest where a photo or a clip was taken, unless it asks for the originals."""
 
 import json
+import shutil
 import unittest
 import urllib.request
 
 from access.placed_media import (PHOTOS, PLACE, PLAYER, SUBTITLES, XMP, exif_with_place, make_trip,
                                  make_works, streamed, tells_place, unzipped, urls_in)
 from ffmpeg_tools import make
-from home.backup_site import HomeTest
+from harness import Site
+from harness.site import OfCaseOrClass
+from home.backup_site import ALBUM, PublicHome
 from library.catalogue.media_bytes import with_app1
 from suite import PATIENCE
 
 
-class LinkPlaceTest(HomeTest):
-    def setUp(self):
-        super().setUp()
+class TripSite(Site):
+    @OfCaseOrClass
+    def start_with_trip(self):
+        self.music = shutil.copytree(ALBUM, self.work / "Music")
         self.trip = self.music / "Trip"
         make_trip(self.trip, self.work)
-        self.pc.up("--standalone", "--media", self.music).settle()
+        self.pc = self.machine("pc", PublicHome).up("--standalone", "--media", self.music).settle()
+
+    def setUp(self):
         self.folder = self.child("Trip")
-        self.files = self.pc.call("GET", f"items?parent={self.folder['id']}")["items"]
 
     def child(self, name, parent=None):
         query = f"?parent={parent['id']}" if parent else ""
@@ -71,13 +76,20 @@ class LinkPlaceTest(HomeTest):
             self.assertGreater(len(data), 100, url)
             self.assertFalse(tells_place(data), url)
 
+
+class UnchangedTripTest(TripSite):
+    @classmethod
+    def setUpClass(cls):
+        cls.start_with_trip()
+
     def test_no_route_of_any_kind_of_link_tells_the_place(self):
-        wish = {"name": "Album", "items": [each["id"] for each in self.files]}
+        files = self.pc.call("GET", f"items?parent={self.folder['id']}")["items"]
+        wish = {"name": "Album", "items": [each["id"] for each in files]}
         album = self.pc.call("POST", "playlists", wish, 201)
         before = {file: file.read_bytes() for file in self.trip.iterdir()}
         self.assertTrue(all(map(tells_place, before.values())))
         roles = set()
-        for target in (self.folder, album, *self.files):
+        for target in (self.folder, album, *files):
             link = self.link(target)
             for item in self.items_of(link):
                 with self.subTest(link=target["title"], item=item["title"]):
@@ -97,12 +109,30 @@ class LinkPlaceTest(HomeTest):
             self.assertEqual(data[:2], b"\xff\xd8", name)
             self.assertFalse(tells_place(data), name)
 
+    def test_the_command_and_a_subsonic_app_hide_the_place(self):
+        app = self.pc.call("POST", "app-passwords", {"name": "Car"}, 201)
+        query = f"apiKey={app['password']}&v=1.16.1&c=t&f=json&id={self.folder['id']}"
+        answer = json.loads(self.fetch(f"/rest/createShare?{query}"))["subsonic-response"]
+        for made in (answer["shares"]["share"][0], self.pc.ask("link", "create", "Trip")):
+            link = made["url"].replace("/s/", "/api/v1/shared/")
+            for item in self.items_of(link):
+                self.assert_hides_place(link, item)
+
+    def test_the_wish_must_be_a_boolean(self):
+        self.pc.call("POST", "links", {"item": self.folder["id"], "originals": "no"}, 400)
+
+
+class ChangedTripTest(TripSite):
+    def setUp(self):
+        self.start_with_trip()
+        super().setUp()
+
     def test_the_archive_names_a_photo_that_cannot_be_rendered_and_has_the_others(self):
         whole = (self.trip / "Cliff.heic").read_bytes()
         head = whole[: whole.index(b"mdat") + 4]
         for at, name in enumerate(("Awry.heic", "Torn.heic")):  # The first and the last.
             (self.trip / name).write_bytes(head.ljust(len(whole), bytes([at])))
-        self.pc.rescan()
+        self.pc.rescan(tiles=False)
         link = self.link(self.folder)
         files = unzipped(self.fetch(self.items_of(link)[0]["zipUrl"]))
         self.assertRegex(files.pop("Left out.txt").decode(), r"Awry.jpg\s+.*Torn.jpg")
@@ -113,7 +143,7 @@ class LinkPlaceTest(HomeTest):
         for name in ("DJI_0001", "Fox (2015) {tmdb-7}"):
             make(self.trip / f"{name}.MP4", ["color=s=32x32:r=1:d=8"], tags * name.isupper())
             (self.trip / f"{name}.SRT").write_bytes(SUBTITLES)
-        self.pc.rescan()
+        self.pc.rescan(tiles=False)
 
         def shown(name, originals):
             link = self.link(self.child(f"{name}.MP4", self.folder), originals=originals)
@@ -133,20 +163,20 @@ class LinkPlaceTest(HomeTest):
         bay = self.child("Bay.jpg", self.folder)
         album = self.pc.call("POST", "playlists", {"name": "Bay", "items": [bay["id"]]}, 201)
         rendered, original = (self.link(album, originals=each) for each in (False, True))
-        self.pc.rescan()
+        self.pc.rescan(tiles=False)
         for stars in b"35":
             rating = XMP + b'<rdf:Description xmp:Rating="%c"/>' % stars
             (self.trip / "Bay.jpg").write_bytes(
                 with_app1((self.trip / "Bay.jpg").read_bytes(), rating)
             )
-            self.pc.rescan()
+            self.pc.rescan(tiles=False)
             self.assertEqual([len(self.items_of(each)) for each in (rendered, original)], [2, 1])
             self.pc.up().settle()
 
     def test_a_song_stays_whole_and_its_cover_is_rendered(self):
         song = make(self.trip / "Song.mp3", ["sine=d=1"], "-metadata title=Song")
         (self.trip / "Bay.jpg").rename(self.trip / "cover.jpg")
-        self.pc.rescan()
+        self.pc.rescan(tiles=False)
         link = self.link(self.child("Song.mp3", self.folder))
         (item,) = self.items_of(link)
         self.assertEqual(self.fetch(item["mediaUrl"]), song.read_bytes())
@@ -173,24 +203,15 @@ class LinkPlaceTest(HomeTest):
             self.assertEqual(given, on_disk)
             self.assertEqual(unzipped(self.fetch(folder["zipUrl"])), on_disk)
 
-    def test_the_command_and_a_subsonic_app_hide_the_place(self):
-        app = self.pc.call("POST", "app-passwords", {"name": "Car"}, 201)
-        query = f"apiKey={app['password']}&v=1.16.1&c=t&f=json&id={self.folder['id']}"
-        answer = json.loads(self.fetch(f"/rest/createShare?{query}"))["subsonic-response"]
-        for made in (answer["shares"]["share"][0], self.pc.ask("link", "create", "Trip")):
-            link = made["url"].replace("/s/", "/api/v1/shared/")
-            for item in self.items_of(link):
-                self.assert_hides_place(link, item)
-
     def test_songs_and_films_download_whole_and_a_later_photo_hides_its_place(self):
         works = {file.name: file.read_bytes() for file in make_works(self.music / "Works")}
-        self.pc.rescan()
+        self.pc.rescan(tiles=False)
         link = self.link(self.child("Works"))
         folder, *items = self.items_of(link)
         self.assertEqual({each["fileName"]: self.fetch(each["mediaUrl"]) for each in items}, works)
         self.assertEqual(unzipped(self.fetch(folder["zipUrl"])), works)
         (self.trip / "Bay.jpg").rename(self.music / "Works/Bay.jpg")
-        self.pc.rescan()
+        self.pc.rescan(tiles=False)
         (bay,) = (each for each in self.items_of(link) if each["title"] == "Bay")
         self.assert_hides_place(link, bay)
         files = unzipped(self.fetch(folder["zipUrl"]))
@@ -202,7 +223,7 @@ class LinkPlaceTest(HomeTest):
         plain = make(self.work / "plain.jpg", ["color=s=32x32"], "-frames 1").read_bytes()
         (self.trip / "poster.jpg").write_bytes(with_app1(plain, b"Exif\0\0" + undated))
         (self.trip / "Waves.mp4").rename(self.trip / "Trip S01E01.mp4")
-        self.pc.rescan()
+        self.pc.rescan(tiles=False)
         link = self.link(self.folder)
         for item in self.items_of(link):
             self.assert_hides_place(link, item)
@@ -211,21 +232,18 @@ class LinkPlaceTest(HomeTest):
         names = [f"Long Day (2004) cd{part}.mkv" for part in (1, 2)]
         for seconds, name in enumerate(names, 4):
             make(self.music / "Films" / name, [f"color=s=32x32:r=1:d={seconds}"])
-        self.pc.rescan()
+        self.pc.rescan(tiles=False)
         items = self.child(names[0], self.child("Films")), self.child("Bay.jpg", self.folder)
         wish = {"name": "Evening", "items": [each["id"] for each in items]}
         playlist = self.pc.call("POST", "playlists", wish, 201)
         (self.trip / "Bay.jpg").unlink()
-        self.pc.rescan()
+        self.pc.rescan(tiles=False)
         with urllib.request.urlopen(playlist["zipUrl"], timeout=PATIENCE) as answer:
             files = unzipped(answer.read())
         self.assertIn(b"gone: 1", files.pop("Left out.txt"))
         self.assertEqual([name[5:] for name in files], names)
         shared = unzipped(self.fetch(self.items_of(self.link(playlist))[0]["zipUrl"]))
         self.assertEqual(shared, files)
-
-    def test_the_wish_must_be_a_boolean(self):
-        self.pc.call("POST", "links", {"item": self.folder["id"], "originals": "no"}, 400)
 
 
 if __name__ == "__main__":

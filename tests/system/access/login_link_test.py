@@ -1,37 +1,32 @@
-"""How a person reaches a gateway's page: the printed link, `hearth open`, further host names."""
+"""How a person reaches a page, and nobody else: printed links, `hearth open`, host names."""
 
-import http.client
 import json
 import os
 import pathlib
+import re
 import subprocess
 import unittest
 
-from cluster import MEDIA, PROGRAM, Cluster, free_port, wait_for
+from cluster import ALBUM, MEDIA, PROGRAM, Cluster, free_port, wait_for
+from harness import LINK, Browser, Site, login_link, plain_request
 from people import AUTH, OK, UNREACHABLE, USAGE, Person
 from suite import PATIENCE
 
 
 def ask_as(host, port, path):
-    connection = http.client.HTTPConnection("127.0.0.1", port, timeout=PATIENCE)
-    connection.request("GET", path, headers={"Host": host})
-    answer = connection.getresponse()
-    body = answer.read().decode()
-    connection.close()
-    return answer.status, body
+    status, _, body = plain_request(port, path, {"Host": host})
+    return status, body.decode()
 
 
-class LoginLinkTest(unittest.TestCase):
+class LoginLinkTest(Site):
     @classmethod
     def setUpClass(cls):
         cls.cluster = Cluster([MEDIA / "Music"], regions="eu")
         cls.addClassCleanup(cls.cluster.close)
         cls.cluster.start()
-        cls.link = f"{cls.cluster.ready['gateway']}/login?token={cls.cluster.token}"
+        cls.link = login_link(cls.cluster)
 
     def setUp(self):
-        self.work = self.cluster.work / self.id().rsplit(".", 1)[1]
-        self.work.mkdir()
         self.port, self.admin = free_port(), free_port()
 
     def hearth_open(self, *arguments, code=OK, **variables):
@@ -137,6 +132,46 @@ class LoginLinkTest(unittest.TestCase):
         refused = Person(self.cluster, self.work, "laptop").run("gateway", "--http-host", "*")
         self.assertEqual(refused.returncode, USAGE)
         self.assertIn(b"is not HOST or HOST:PORT", refused.stderr)
+
+
+class PrintedSecretsTest(Site):
+    """A process that keeps running prints its lasting secrets only to a terminal."""
+
+    def setUp(self):
+        self.pc = self.machine("pc")
+
+    def logged(self, *arguments, until):
+        """Runs it as a container does, and returns what `podman logs` would show."""
+        self.pc.start(*arguments, "--log-level", "debug", until=until, terminal=False)
+        return self.pc.log()
+
+    def test_a_home_logs_no_token_at_its_first_run_or_later(self):
+        for flags in ((), ("--media", ALBUM)):
+            log = self.logged("home", "--standalone", *flags, until="data folder is")
+            self.assertNotIn(self.pc.api_token(), log)
+            self.assertIn("hearth open", log)
+            self.assertIn(self.pc.api_token(), self.pc.operate("open", "--no-browser"))
+            self.pc.stop()
+
+    def test_a_terminal_gets_the_login_link(self):
+        link = self.pc.start("home", "--standalone", "--media", ALBUM, until=LINK)[1]
+        self.assertIn(self.pc.api_token(), link)
+        self.assertTrue(Browser(link).get("homes")["homes"])
+
+    def test_a_server_logs_no_invitation(self):
+        log = self.logged("serve", "--public", f"localhost:{free_port()}", until="Hearth serves")
+        self.assertIn("`hearth invite` prints the invitation", log)
+        self.assertNotIn(re.search(r"hearth://\S+", self.pc.operate("invite"))[0], log)
+
+    def test_the_demo_logs_only_a_link_that_ends_with_it(self):
+        links = set()
+        for _ in range(2):
+            log = self.logged("up", "--regions", "eu", "--drills", "--media", ALBUM, "--http",
+                              "127.0.0.1:0", until="page is at .*\n")
+            self.assertNotIn(self.pc.api_token(), log)
+            links.add(re.search(r"page is at \S+#(\w+)", log)[1])
+            self.pc.stop()
+        self.assertEqual(len(links), 2)
 
 
 if __name__ == "__main__":

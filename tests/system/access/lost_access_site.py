@@ -1,7 +1,6 @@
 """A home whose persons are limited to folders that a test takes away."""
 
 import json
-import re
 
 from access.family_site import ffmpeg
 from home.backup_site import HomeTest
@@ -13,21 +12,15 @@ def make_picture(path, colour):
 
 class AccessSite(HomeTest):
     def start(self):
-        self.pc.up("--standalone", "--media", self.music).settle()
-        return self.pc
+        return self.pc.up("--standalone", "--media", self.music).settle()
 
     def rescan(self):
-        self.pc.rescan()
-
-    def sign_in(self, name):
-        token = self.pc.ask("login", "invite", "--person", name)["url"].rsplit("/", 1)[1]
-        head = self.pc.at_public("/api/v1/session", body={"invitation": token})[1]
-        return re.search(r"=(\w+);", head["set-cookie"])[1]
+        self.pc.rescan(tiles=False)
 
     def limit_ben(self, folder):
         self.rescan()
         self.pc.ask("person", "add", "Ben", "--folder", folder)
-        return self.sign_in("Ben")
+        return self.pc.sign_in(person="Ben")["cookie"]
 
     def tracks_of(self, cookie):
         page = self.pc.at_public(f"/api/v1/{self.pc.base}/views/tracks", cookie)[2]

@@ -209,8 +209,7 @@ class RestoreTest(AccessSite):
         backup = pc.back_up()
         make_song(self.music / "Kids/song.mp3", 300)
         self.rescan()
-        self.home("bob").run("account", "create", "bob", *joining[:2],
-                             "--recovery-key-file", self.work / "bob.key")
+        self.machine("bob").create_account("bob", joining[1])
         wait_for("the share", lambda: pc.attempt("share", "create", "Attic:Kids", "--to", "bob",
                                                  "--yes").returncode == 0, pause=0.5)
         share, = json.loads(pc.run("share", "ls", "--json"))["given"]

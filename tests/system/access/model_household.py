@@ -70,14 +70,9 @@ class AccessModel:
             machine.stop()
 
     def start(self, *flags):
-        page = self.pc.up(*flags).settle().page
-        self.owner = User(
-            "the owner",
-            Grant("owner", "", (self.media.root,)),
-            int(page.host.split(":")[1]),
-            f"/api/v1/{self.pc.base}/",
-            page.headers,
-        )
+        pc = self.pc.up(*flags).settle()
+        grant = Grant("owner", "", (self.media.root,))
+        self.owner = User("the owner", grant, pc.port, f"/api/v1/{pc.base}/", pc.page.headers)
 
     def roots(self, grant):
         """What the model allows the holder of `grant`."""
@@ -127,7 +122,7 @@ class AccessModel:
         """Lets the home see a change on disk, at once or at its next start."""
         self.touched.append(node)
         if self.pc.process.poll() is None:
-            self.pc.rescan()
+            self.pc.rescan(tiles=False)
         return f"{verb} {node.line()[::-1]}"
 
     # Files and folders.
@@ -245,15 +240,12 @@ class AccessModel:
     def sign_in(self, person=None):
         if not (person := person or self.pick(sorted(self.now.limits))):
             return None
-        known = {each["id"] for each in self.pc.call("GET", "logins")["logins"]}
-        url = self.pc.call("POST", "logins/invitations", {"person": person}, 201)["url"]
-        head = self.pc.at_public("/api/v1/session", body={"invitation": url.rsplit("/", 1)[1]})[1]
-        (login,) = {each["id"] for each in self.pc.call("GET", "logins")["logins"]} - known
+        login = self.pc.sign_in(person=person)
         return self.admit(
             User,
-            Grant("logins", login, person=person),
+            Grant("logins", login["id"], person=person),
             f"/api/v1/{self.pc.base}/",
-            {"Cookie": head["set-cookie"].split(";")[0]},
+            {"Cookie": f"__Host-hearth={login['cookie']}"},
         )
 
     def app_password(self):
@@ -299,33 +291,11 @@ class AccessModel:
         return f"share {folder}"
 
     def befriend(self):
-        self.laptop.run(
-            "account", "create", "bob", "--recovery-key-file", "key", "--join", self.join
-        )
-        bob = self.pc.page.get("accounts/bob")
-        port = free_port()
-        code = self.laptop.start(
-            "gateway",
-            "--join",
-            self.join,
-            "--admin",
-            "127.0.0.1:0",
-            "--http",
-            f"127.0.0.1:{port}",
-            until=r"code +(\S+)",
-        )[1]
-        self.laptop.run("pair", code, "--yes")
-        self.laptop.said("node.ready")
-        token = (self.laptop.data / "token").read_text().strip()
-        self.users.append(
-            Friend(
-                "the friend",
-                Grant("friend", bob["id"]),
-                port,
-                f"/api/v1/{self.pc.base}/",
-                {"Authorization": f"Bearer {token}"},
-            )
-        )
+        self.laptop.create_account("bob", self.join)
+        grant = Grant("friend", self.pc.page.get("accounts/bob")["id"])
+        port = self.laptop.start_gateway(self.join, manager=self.laptop)
+        headers = {"Authorization": f"Bearer {self.laptop.api_token()}"}
+        self.users.append(Friend("the friend", grant, port, f"/api/v1/{self.pc.base}/", headers))
         return self.users[-1]
 
     def revoke(self):

@@ -28,18 +28,23 @@ def png(number):
     )
 
 
-def wav(number):
+def noise_wav(seed, size, tags):
     def chunk(kind, data):
-        return kind + struct.pack("<I", len(data)) + data
+        return kind + struct.pack("<I", len(data)) + data + bytes(len(data) % 2)
 
-    tags = b"".join(chunk(name, f"mark{number:03}\0".encode()) for name in (b"INAM", b"IPRD"))
+    info = b"".join(chunk(name, f"{text}\0".encode()) for name, text in tags.items())
     return chunk(
         b"RIFF",
         b"WAVE"
         + chunk(b"fmt ", struct.pack("<HHIIHH", 1, 1, 8000, 16000, 2, 16))
-        + chunk(b"LIST", b"INFO" + tags)
-        + chunk(b"data", random.Random(number).randbytes(16000 + 2 * number)),
+        + chunk(b"LIST", b"INFO" + info)
+        + chunk(b"data", random.Random(seed).randbytes(size)),
     )
+
+
+def wav(number):
+    tags = dict.fromkeys((b"INAM", b"IPRD"), f"mark{number:03}")
+    return noise_wav(number, 16000 + 2 * number, tags)
 
 
 @dataclasses.dataclass(eq=False, repr=False)

@@ -61,7 +61,7 @@ class ManagedHousehold(AccessModel):
 
     def scan_at_times(self):
         if self.pc.process.poll() is None and self.chance.random() < 0.3:
-            self.pc.rescan()
+            self.pc.rescan(tiles=False)
 
     def free_place(self, release, shelf=None):
         """A folder of the release's work, and names that no other file has there."""
@@ -99,7 +99,7 @@ class ManagedHousehold(AccessModel):
 
     def scanned(self, told):
         if self.pc.process.poll() is None:
-            self.pc.rescan()
+            self.pc.rescan(tiles=False)
         return told
 
     def stock(self):

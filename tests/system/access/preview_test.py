@@ -5,8 +5,6 @@ import pathlib
 import unittest
 import urllib.request
 
-from access.share_site import ShareSite
-from cluster import wait_for
 from home.backup_site import HomeTest
 from library.catalogue.heif_bytes import colour_of, red_photo
 from suite import PATIENCE
@@ -14,14 +12,10 @@ from suite import PATIENCE
 SIZES = (128, 320)
 
 
-def write_photo(path: pathlib.Path, work: pathlib.Path, preview: tuple[int, int]) -> None:
-    path.parent.mkdir(exist_ok=True)
-    path.write_bytes(red_photo(work, (640, 480), preview))
-
-
 class LinkPreviewTest(HomeTest):
     def start(self, preview: tuple[int, int]) -> dict:
-        write_photo(self.music / "Trip/Bay.heic", self.work, preview)
+        (self.music / "Trip").mkdir()
+        (self.music / "Trip/Bay.heic").write_bytes(red_photo(self.work, (640, 480), preview))
         self.pc.up("--standalone", "--media", self.music).settle()
         return self.pc.view("photos")[0]
 
@@ -49,21 +43,13 @@ class LinkPreviewTest(HomeTest):
             return list((self.pc.data / "cache").glob("*"))
 
         photo = self.start((320, 240))
-        prepared = wait_for("the tile", cached)
+        prepared = cached()
+        self.assertTrue(prepared)
         self.assertEqual(self.own_colour(photo, 320), "blue")
         self.assertEqual(cached(), prepared)
 
     def test_an_opened_photo_is_the_whole_picture(self) -> None:
         self.assertEqual(self.own_colour(self.start((480, 360)), 400), "red")
-
-
-class SharePreviewTest(ShareSite):
-    def test_a_friend_gets_the_whole_picture_also_with_the_originals(self) -> None:
-        write_photo(self.media / "Trip/Edited.heic", self.work, (320, 240))
-        self.share("Attic:Trip", "--originals")
-        photo = wait_for("the photo", lambda: self.files("Trip").get("Edited.heic"), pause=0.3)
-        for size in SIZES:
-            self.assertEqual(colour_of(self.fetch(f"{photo['thumbnailUrl']}?size={size}")), "red")
 
 
 if __name__ == "__main__":

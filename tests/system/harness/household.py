@@ -47,7 +47,7 @@ class Household:
 
     def api(self, path):
         """Returns the gateway's answer to a GET below /api/v1/."""
-        token = (self.gateway.data / "token").read_text().strip()
+        token = self.gateway.api_token()
         request = urllib.request.Request(f"http://{self.http}/api/v1/{path}",
                                          headers={"Authorization": f"Bearer {token}"})
         with OPENER.open(request, timeout=PATIENCE) as answer:

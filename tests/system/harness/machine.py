@@ -5,7 +5,7 @@ import os
 import re
 import subprocess
 
-from cluster import PROGRAM, wait_for, work_pending
+from cluster import PROGRAM, free_port, wait_for, work_pending
 from harness.clients import plain_request
 from people import OK
 from suite import PATIENCE
@@ -62,6 +62,23 @@ class Machine:
         self.launch(*arguments, **options)
         return self.said(until)
 
+    def start_gateway(self, invitation, manager, *flags):
+        """Starts a gateway, which the machine `manager` pairs. Returns its HTTP port."""
+        port = free_port()
+        self.start_paired(manager, "gateway", "--join", invitation, "--admin", "127.0.0.1:0",
+                          "--http", f"127.0.0.1:{port}", *flags)
+        return port
+
+    def start_paired(self, manager, *arguments):
+        manager.run("pair", self.start(*arguments, until=r"code +(\S+)\n")[1], "--yes")
+        self.said("node.ready")
+
+    def create_account(self, name, invitation):
+        self.run("account", "create", name, "--join", invitation, "--recovery-key-file", "key")
+
+    def api_token(self):
+        return (self.data / "token").read_text().strip()
+
     def log(self):
         return (self.folder / "log").read_text(errors="replace")
 
@@ -95,6 +112,10 @@ class Machine:
     def work_pending(self, *, tiles=True):
         """The gauge for `cluster.settle`, if the process is a home."""
         return work_pending(self.admin_address(), tiles=tiles)
+
+    def kill(self):
+        self.process.kill()
+        self.process.wait()
 
     def stop(self):
         if self.process and self.process.poll() is None:

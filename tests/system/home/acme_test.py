@@ -10,15 +10,15 @@ import shutil
 import signal
 import ssl
 import subprocess
-import tempfile
 import threading
 import time
 import unittest
 import urllib.parse
 import urllib.request
 
-from cluster import Cluster, EdgeCluster, alive, free_port, wait_for
-from harness import plain_request
+from cluster import Cluster, EdgeCluster, alive, free_port, samples_at, wait_for
+from harness import Site
+from harness.site import new_folder
 from home.https_site import Http2Client, HttpsHome, make_certificate, tls_socket
 from suite import PATIENCE, long_only
 
@@ -52,33 +52,33 @@ def take_over_home(cluster, media):
                                 for word in (flag, words[words.index(flag) + 1]))]
 
 
-class NoEdgeTest(unittest.TestCase):
+class NoEdgeTest(Site):
     def test_a_service_without_an_edge_is_shown_and_no_ca_is_asked(self):
-        media = self.enterContext(tempfile.TemporaryDirectory())
-        cluster = Cluster([media], regions="eu", options=["--drills"])
+        cluster = Cluster([self.work], regions="eu", options=["--drills"])
         self.addCleanup(cluster.close)
         home = HttpsHome(cluster.work, cluster.data / "home",
-                         *take_over_home(cluster.start(), media))
+                         *take_over_home(cluster.start(), self.work))
         self.addCleanup(home.stop)
         home.up("--https", "--acme-directory", f"https://127.0.0.1:{free_port()}/dir")
         self.assertNotIn("url", home.wait_until("failing", "runs no edge"))
         self.assertFalse((home.data / "https/lego").exists())
 
 
-class AcmeTest(unittest.TestCase):
+class AcmeTest(Site):
     """The service is that of `hearth up --edge`. Each test runs its home, and a CA of its own."""
 
     @classmethod
     def setUpClass(cls):
-        media = cls.enterClassContext(tempfile.TemporaryDirectory())
+        media = new_folder(cls)  # Each case has a `work` of its own.
         cls.cluster = EdgeCluster([media], options=["--drills"])
         cls.addClassCleanup(cls.cluster.close)
         cls.cluster.start()
         cls.url = urllib.parse.urlsplit(cls.cluster.edge["url"])
+        cls.directories = [each for each in cls.cluster.ready["processes"]
+                           if each["role"] == "directory"]
         cls.arguments = take_over_home(cls.cluster, media)
 
     def setUp(self):
-        self.work = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
         self.api_certificate, self.api_key = make_certificate(self.work / "api")
         self.ca_port = free_port()
         self.home = HttpsHome(self.work, self.cluster.data / "home", *self.arguments,
@@ -143,7 +143,7 @@ class AcmeTest(unittest.TestCase):
         self.assertEqual(self.home.https_command("on").returncode, 0)
         status = self.home.wait_until("failing", "cannot be reached")
         self.assertIn("retryAt", status)
-        self.assertIn(b"cannot be reached", plain_request(self.home.admin_port, "/readyz")[2])
+        self.assertIn("cannot be reached", self.home.admin("/readyz"))
         self.assertGreater(self.home.metric(
             'hearth_https_certificate_orders_total{outcome="unreachable"'), 0)
         pebble, root = self.start_pebble()
@@ -220,28 +220,24 @@ class AcmeTest(unittest.TestCase):
 
     def publish_policy(self, text, authorities):
         """Writes certificates.toml, and waits until every directory names so many CAs."""
-        directories = [each for each in self.cluster.ready["processes"]
-                       if each["role"] == "directory"]
-        for each in directories:
+        for each in self.directories:
             words = pathlib.Path(f"/proc/{each['pid']}/cmdline").read_text().split("\0")
             path = pathlib.Path(words[words.index("--cluster") + 1]).with_name("certificates.toml")
             path.write_text(text)
             self.addCleanup(path.unlink, missing_ok=True)
-        ports = [int(each["admin"].rpartition(":")[2]) for each in directories]
         wait_for("the policy", lambda: all(
-            f"\nhearth_certificate_authorities {authorities}\n".encode()
-            in plain_request(port, "/metrics")[2] for port in ports), pause=0.2)
+            self.cluster.metrics(each).get("hearth_certificate_authorities") == authorities
+            for each in self.directories), pause=0.2)
 
     def test_a_home_falls_back_to_the_services_second_ca_and_renews_early(self):
         def issued():
             return self.home.metric('hearth_https_certificate_orders_total{outcome="issued"')
 
         def reported():
-            return [(outcome, port) for each in self.cluster.ready["processes"]
-                    if each["role"] == "directory" for port, outcome in re.findall(
-                        r'certificates_total{authority=".*:(\d+)",outcome="(\w+)"',
-                        plain_request(int(each["admin"].rsplit(":", 1)[1]),
-                                      "/metrics")[2].decode())]
+            samples = " ".join(name for each in self.directories
+                               for name in samples_at(each["admin"]))
+            return [(outcome, port) for port, outcome in re.findall(
+                r'certificates_total{authority="\S*:(\d+)",outcome="(\w+)"', samples)]
 
         refusing, _ = self.start_rate_limiting_ca()
         first = f'[[authority]]\ndirectory = "https://127.0.0.1:{self.ca_port}/dir"\n'
@@ -291,7 +287,6 @@ exec {shutil.which("lego")} "${{@/--tls.address/--tls.port}}" run
         server, until = self.start_rate_limiting_ca()
         status = self.start_home("--https").wait_until("failing", "rate-limiting")
         self.assertEqual(status["retryAt"], f"{until:%Y-%m-%dT%H:%M:%SZ}")
-        self.home.stop()
         self.start_home("--https")
         self.home.https_command("on")
         self.home.https_command("renew")

@@ -115,17 +115,17 @@ class PublicHome(Home):
         return plain_request(self.public, f"{parts.path}?{parts.query}", headers,
                              "POST" if body else "GET", body and json.dumps(body))
 
-    def status_at(self, url):
-        host = self.page.host
-        return plain_request(int(host.split(":")[1]), url.removeprefix(f"http://{host}"))[0]
+    def sign_in(self, **holder):
+        """Returns a new login at the public address, with its `cookie`."""
+        known = {each["id"] for each in self.call("GET", "logins")["logins"]}
+        url = self.call("POST", "logins/invitations", holder or None, 201)["url"]
+        head = self.at_public("/api/v1/session", body={"invitation": url.rsplit("/", 1)[1]})[1]
+        login, = (each for each in self.call("GET", "logins")["logins"] if each["id"] not in known)
+        return {**login, "cookie": re.search(r"=(\w+);", head["set-cookie"])[1]}
 
     def grant(self, name):
         """Makes a login, a link and an app password."""
-        known = {each["id"] for each in self.call("GET", "logins")["logins"]}
-        token = self.call("POST", "logins/invitations", status=201)["url"].rsplit("/", 1)[1]
-        head = self.at_public("/api/v1/session", body={"invitation": token})[1]
-        login, = (each for each in self.call("GET", "logins")["logins"] if each["id"] not in known)
-        return {"login": {**login, "cookie": re.search(r"=(\w+);", head["set-cookie"])[1]},
+        return {"login": self.sign_in(),
                 "link": self.call("POST", "links", {"item": self.view("tracks")[0]["id"]}, 201),
                 "app-password": self.call("POST", "app-passwords", {"name": name}, 201)}
 

@@ -199,8 +199,7 @@ class CopyTest(HomeTest):
         pc.stop()
         pc.data = pc.data.rename(self.work / "renamed")
         self.assertEqual(pc.up().finding("original"), "")
-        pc.process.kill()
-        pc.process.wait()
+        pc.kill()
         self.assertEqual(pc.up().finding("original"), "")
 
     def test_a_copy_that_is_mixed_with_later_files_is_refused(self):

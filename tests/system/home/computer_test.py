@@ -8,19 +8,18 @@ import pathlib
 import shutil
 import subprocess
 import sys
-import tempfile
 import time
 import unittest
 import unittest.mock
 import urllib.request
 
 from clocks import Clocks
-from cluster import MEDIA, PROGRAM, settle, timed, wait_for
+from cluster import ALBUM, MEDIA, PROGRAM, timed, wait_for
 from ffmpeg_tools import make
-from harness import LINK, Browser, Machine
+from harness import NOT_FOUND, Site
+from home.plain_site import PlainHome, PlainHomeTest, folder_with_song
 from suite import PATIENCE
 
-NOT_FOUND = 3
 SECCOMP_ALLOW, SECCOMP_ERRNO = 0x7FFF0000, 0x50000
 SWEEP_PERIOD_S = 30
 AWAKE_S = 600
@@ -39,22 +38,17 @@ def forbid(call, error):
     assert seccomp.seccomp_load(rules) == 0
 
 
-class ComputerTest(unittest.TestCase):
-    def setUp(self):
-        self.work = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory(prefix="hearth-")))
-        self.pc = Machine(self.work / "pc")
-        self.addCleanup(self.pc.stop)
-        self.song = min(MEDIA.rglob("*.mp3"))
-        self.music = self.folder("Music")
-
-    def folder(self, name):
-        (self.work / name).mkdir()
-        shutil.copy(self.song, self.work / name)
-        return self.work / name
-
+class ComputerTest(PlainHomeTest):
     def start(self, *flags):
-        self.pc.stop()
-        return Browser(self.pc.start("home", *flags, until=LINK)[1])
+        return self.pc.up(*flags).page
+
+    def song_url(self):
+        return self.pc.settle().view("tracks")[0]["mediaUrl"]
+
+    def without(self, call, error, *words):
+        return subprocess.run([PROGRAM, *words, "--data", self.pc.data], env=self.pc.environment,
+                              text=True, capture_output=True, timeout=PATIENCE, check=False,
+                              preexec_fn=lambda: forbid(call, error))
 
     def mount(self, *command):
         if "HEARTH_OWN_MOUNTS" not in os.environ:
@@ -63,12 +57,6 @@ class ComputerTest(unittest.TestCase):
         self.addCleanup(subprocess.run, ["umount", "--lazy", command[-1]], check=True)
 
     def test_a_missing_kernel_feature_is_named(self):
-        def without(*words):
-            return subprocess.run(
-                [PROGRAM, *words, "--data", self.pc.data], env=self.pc.environment, text=True,
-                capture_output=True, timeout=PATIENCE, check=False,
-                preexec_fn=lambda: forbid(call, error))
-
         self.start("--standalone", "--media", self.music)
         self.pc.said(f"Its data folder is {self.pc.data}")
         self.pc.stop()
@@ -79,20 +67,17 @@ class ComputerTest(unittest.TestCase):
                                   ("seccomp", errno.EINVAL, "seccomp"),
                                   ("prctl", errno.EPERM, "sandbox")):
             with self.subTest(call=call, error=error):
-                home = without("home")
+                home = self.without(call, error, "home")
                 self.assertEqual(home.returncode, NOT_FOUND)
                 self.assertRegex(home.stderr, f"{name}.*cannot open media safely.*Linux 5.6")
-                report = json.loads(without("doctor", "--json").stdout)
+                report = json.loads(self.without(call, error, "doctor", "--json").stdout)
                 self.assertEqual(report["broken"], "kernel")
                 self.assertIn(name, report["steps"][0]["detail"])
 
     def test_the_doctor_says_what_is_open_without_landlock_and_what_helps(self):
         self.start("--standalone", "--media", self.music)
         for error, remedy in ((errno.ENOSYS, "built with Landlock"), (errno.EOPNOTSUPP, "lsm=")):
-            done = subprocess.run(
-                [PROGRAM, "doctor", "--data", self.pc.data], env=self.pc.environment, text=True,
-                capture_output=True, timeout=PATIENCE, check=False,
-                preexec_fn=lambda error=error: forbid("landlock_create_ruleset", error))
+            done = self.without("landlock_create_ruleset", error, "doctor")
             self.assertRegex(done.stdout, f"(?s)warning +sandbox .*its keys.*{remedy}")
             self.assertEqual("lsm=" in done.stdout, remedy == "lsm=")
 
@@ -123,8 +108,8 @@ class ComputerTest(unittest.TestCase):
         (self.work / "bin").mkdir()
         for name in ("hearth", "hearth-prober", "hearth-sandbox"):
             shutil.copy(pathlib.Path(PROGRAM).with_name(name), self.work / "bin")
-        page = Browser(self.pc.start("home", "--standalone", "--lan", "127.0.0.1", until=LINK,
-                                     program=self.work / "bin/hearth")[1])
+        self.pc.program = self.work / "bin/hearth"
+        page = self.start("--standalone", "--lan", "127.0.0.1")
         page.headers = {}
         for host in (page.host, "127.0.0.1:24378"):
             page.host = host
@@ -138,9 +123,8 @@ class ComputerTest(unittest.TestCase):
         inhibit.chmod(0o755)
         self.pc.environment.update(PATH=f"{self.work}:{os.environ['PATH']}",
                                    DBUS_SYSTEM_BUS_ADDRESS=f"unix:path={self.work}/bus")
-        page = self.start("--standalone", "--media", self.music)
-        song = wait_for("the scan", lambda: page.items("view=tracks"))[0]["mediaUrl"]
-        urllib.request.urlopen(song, timeout=PATIENCE).read()
+        self.start("--standalone", "--media", self.music)
+        urllib.request.urlopen(self.song_url(), timeout=PATIENCE).read()
         calls = self.work / "systemd-inhibit.calls"
         wait_for("the lock", lambda: calls.exists() and "sleep" in calls.read_text())
         time.sleep(NO_SECOND_LOCK_S)
@@ -151,13 +135,10 @@ class ComputerTest(unittest.TestCase):
         share = self.work / "share"
         share.mkdir()
         self.mount("bindfs", self.music, share)
-        page = self.start("--standalone", "--media", share)
-        wait_for("the scan", lambda: page.items("view=tracks"))
+        self.assertTrue(self.pc.up("--standalone", "--media", share).settle().view("tracks"))
         clocks = Clocks(self.work)
         self.pc.environment.update(clocks.environment)
-        page = self.start()
-        home = page.get("homes")["homes"][0]["id"]
-        settle(lambda: page.get(f"homes/{home}/scan"), gauge=self.pc.work_pending)
+        page = self.pc.up().settle().page
         calls = self.work / "calls"
         with subprocess.Popen(["strace", "-fy", "-o", calls, "-p", str(self.pc.process.pid), "-e",
                                "trace=%file,%stat,getdents64,write,pwrite64,fsync,fdatasync"],
@@ -198,8 +179,7 @@ class ComputerTest(unittest.TestCase):
         inhibit.write_text('#!/bin/sh\nexec setpriv --reuid nobody /usr/bin/systemd-inhibit "$@"\n')
         inhibit.chmod(0o755)
         self.pc.environment["PATH"] = f"{self.work}:{os.environ['PATH']}"
-        page = self.start("--standalone", "--media", self.music)
-        return page, wait_for("the scan", lambda: page.items("view=tracks"))[0]["mediaUrl"]
+        return self.start("--standalone", "--media", self.music), self.song_url()
 
     def test_the_computer_stays_awake_for_a_while_after_a_stream(self):
         def locks():
@@ -246,33 +226,15 @@ class ComputerTest(unittest.TestCase):
         confined = convert(pathlib.Path(PROGRAM).with_name("hearth-sandbox"), str(os.getpid()))
         self.assertEqual(confined.stdout, expected, confined.stderr)
 
-    def join(self):
-        server = Machine(self.work / "server")
-        self.addCleanup(server.stop)
-        invitation = server.start("serve", "--public", "localhost:21000", until=r"hearth://\S+")[0]
-        self.start("--join", invitation, "--account", "ann", "--media", self.music)
-
-    def test_a_joined_home_without_a_gateway_takes_the_commands_for_outputs(self):
-        self.join()
-        for flags in ((), ("--data", self.pc.data)):
-            said = self.pc.attempt("renderer", "status", "--on", "Den", "--interface", "lo", *flags)
-            self.assertIn("Den", said.stderr)
-
-    def test_a_homes_folder_stands_for_the_device_that_manages_it(self):
-        self.join()
-        self.assertIn("ann", self.pc.run("account", "show", "--data", self.pc.data))
-
     def test_a_homes_folder_without_a_manager_says_what_to_give(self):
         self.start("--standalone", "--media", self.music)
         self.assertIn("give --data the folder of such a device's keys",
                       self.pc.attempt("device", "ls", "--data", self.pc.data).stderr)
 
     def test_a_joined_home_serves_the_folders_of_its_last_start(self):
-        server = Machine(self.work / "server")
-        self.addCleanup(server.stop)
-        invitation = server.start("serve", "--public", "localhost:21000", until=r"hearth://\S+")[0]
+        invitation = self.serve()
         self.start("--join", invitation, "--account", "ann", "--media", self.music)
-        more = self.folder("More")
+        more = folder_with_song(self.work / "More")
         self.start("--media", self.music, "--media", more)
         self.assertEqual(self.start().get("setup")["folders"], [str(self.music), str(more)])
         self.start("--join", invitation, "--media", self.music)
@@ -337,6 +299,22 @@ class ComputerTest(unittest.TestCase):
         self.assertIn("systemctl --user start hearth-home.service", entry.read_text())
         autostart("off")
         self.assertFalse(entry.exists())
+
+
+class JoinedHomeTest(Site):
+    home_type = PlainHome
+
+    @classmethod
+    def setUpClass(cls):
+        cls.pc = cls.home("pc").up("--join", cls.serve(), "--account", "ann", "--media", ALBUM)
+
+    def test_without_a_gateway_it_takes_the_commands_for_outputs(self):
+        for flags in ((), ("--data", self.pc.data)):
+            said = self.pc.attempt("renderer", "status", "--on", "Den", "--interface", "lo", *flags)
+            self.assertIn("Den", said.stderr)
+
+    def test_its_folder_stands_for_the_device_that_manages_it(self):
+        self.assertIn("ann", self.pc.operate("account", "show"))
 
 
 if __name__ == "__main__":

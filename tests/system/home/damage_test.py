@@ -12,7 +12,6 @@ import shlex
 import shutil
 import unittest
 
-from cluster import wait_for
 from harness import NOT_FOUND
 from home.backup_site import HomeTest, amid_rows, contents, flip, flip_text
 from suite import long_only, sweep
@@ -56,7 +55,7 @@ class DamageTest(HomeTest):
             shutil.copytree(self.music, self.work / name, ignore=shutil.ignore_patterns("Second"))
             count = len(pc.view("tracks"))
             (self.work / name).rename(self.music / name)
-            wait_for("the scan", lambda more=count: len(pc.view("tracks")) == more + 63)
+            self.assertEqual(len(pc.settle().view("tracks")), count + 63)
         pc.up().settle().stop()
         # A start reads the rows of the catalogue, but not its records.
         flip_text(pc.data, b"Second/30 copy.mp3", bytes.index)

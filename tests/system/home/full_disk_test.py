@@ -9,6 +9,7 @@ import sys
 import unittest
 
 from cluster import wait_for
+from harness import plain_request
 from home.revocations_site import FamilyTest
 from suite import long_only
 
@@ -46,7 +47,7 @@ class FullDiskTest(FamilyTest):
         track = pc.view("tracks")[0]
         for url in (track["mediaUrl"], track["thumbnailUrl"],
                     track["transcodeUrl"] + "?format=lpcm"):
-            self.assertEqual(pc.status_at(url), 200, url)
+            self.assertEqual(plain_request(pc.port, url.removeprefix(pc.page.origin))[0], 200, url)
         self.assertIn("make room", pc.finding("disk"))
         pc.operate("backup", "create", self.work / "rescued")
 
@@ -90,8 +91,7 @@ class FullDiskTest(FamilyTest):
         self.fill()
         self.take_away()
         self.assert_taken_away(pc)
-        pc.process.kill()
-        pc.process.wait()
+        pc.kill()
         self.fill()
         self.assert_taken_away(pc.up())
         (self.disk / "filler").unlink()
@@ -129,10 +129,8 @@ class FullDiskTest(FamilyTest):
     def test_a_joined_home_starts_and_serves_its_devices(self):
         flags = self.joining()
         self.assert_starts_on_a_full_disk(*flags)
-        laptop = self.home("laptop")
-        code = laptop.start("gateway", *flags[:2], "--admin", "127.0.0.1:0", "--http",
-                            "127.0.0.1:0", until=r"code +(\S+)")[1]
-        self.pc.run("pair", code, "--yes")
+        laptop = self.machine("laptop")
+        laptop.start_gateway(flags[1], self.pc)
 
         def is_served():
             return "Late" in laptop.attempt("playlist", "ls").stdout

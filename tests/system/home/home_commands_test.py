@@ -1,15 +1,12 @@
 """Every command that speaks to a home takes its --data and --json. The list comes from --help."""
 
 import json
-import pathlib
 import re
-import shutil
-import tempfile
 import unittest
 
 from access.family_site import make_song
-from cluster import wait_for
-from harness import NOT_FOUND, UNREACHABLE, Machine
+from harness import NOT_FOUND, UNREACHABLE, Site
+from home.plain_site import PlainHome
 from suite import sweep
 
 # These run a process, act for an account with a device's keys, or need nothing that runs.
@@ -23,28 +20,23 @@ def listed_under(heading, text):
     return re.findall(r"^  ([a-z][\w-]*)", found[1], re.M) if found else []
 
 
-class HomeCommandsTest(unittest.TestCase):
+class HomeCommandsTest(Site):
     """The commands are typed by another user, who has a running home of their own."""
+
+    home_type = PlainHome
 
     @classmethod
     def setUpClass(cls):
-        cls.work = pathlib.Path(tempfile.mkdtemp(prefix="hearth-commands-"))
-        cls.addClassCleanup(shutil.rmtree, cls.work, ignore_errors=True)
-        cls.named = cls.home("Named", "--token-file", cls.work / "token")
-        cls.typist, cls.stopped = cls.home("Other"), cls.home("Stopped")
-        cls.stopped.process.kill()
-        cls.stopped.process.wait()
+        cls.named = cls.running_home("Named", "--token-file", cls.work / "token")
+        cls.typist, cls.stopped = cls.running_home("Other"), cls.running_home("Stopped")
+        cls.stopped.kill()
         groups = set(listed_under("Home commands", cls.typist.run("--help"))) - NOT_FOR_A_HOME
         cls.commands = [command for name in sorted(groups) for command in cls.leaves([name])]
 
     @classmethod
-    def home(cls, name, *flags):
-        machine = Machine(cls.work / name)
-        cls.addClassCleanup(machine.stop)
-        make_song(machine.folder / "media" / f"{name}.mp3", 300)
-        machine.start("home", "--standalone", "--name", name, "--media", machine.folder / "media",
-                      *flags, until="node.ready")
-        return machine
+    def running_home(cls, name, *flags):
+        media = make_song(cls.work / name / "media" / f"{name}.mp3", 300).parent
+        return cls.home(name).up("--standalone", "--name", name, "--media", media, *flags).settle()
 
     @classmethod
     def leaves(cls, words):
@@ -58,7 +50,7 @@ class HomeCommandsTest(unittest.TestCase):
         return [words]
 
     def ask(self, *words, home=None):
-        return json.loads(self.typist.run(*words, "--data", (home or self.named).data, "--json"))
+        return self.typist.ask(*words, "--data", (home or self.named).data)
 
     def test_each_takes_both_flags_and_prints_json(self):
         self.assertGreater(len(self.commands), sweep(10, 50))
@@ -81,8 +73,7 @@ class HomeCommandsTest(unittest.TestCase):
     def test_the_folder_chooses_the_home(self):
         self.assertEqual([self.ask("homes", home=home)["homes"][0]["name"]
                           for home in (self.named, self.typist)], ["Named", "Other"])
-        song = wait_for("the scan", lambda: self.ask("library", "search", "Named")["items"])[0]
-        self.assertIn("mediaUrl", song)
+        self.assertIn("mediaUrl", self.ask("library", "search", "Named")["items"][0])
 
     def test_a_folder_without_a_home_is_refused(self):
         self.assertIn("not the data folder of a home",
@@ -91,7 +82,7 @@ class HomeCommandsTest(unittest.TestCase):
     def test_a_backup_and_its_restore_print_json(self):
         file, moved = self.work / "backup", self.work / "moved"
         self.assertEqual(self.ask("backup", "create", file)["file"], str(file))
-        restored = json.loads(self.typist.run("backup", "restore", file, "--data", moved, "--json"))
+        restored = self.typist.ask("backup", "restore", file, "--data", moved)
         self.assertEqual(restored["data"], str(moved))
         self.assertTrue(restored["notes"])
 

@@ -4,18 +4,17 @@ import concurrent.futures
 import contextlib
 import http.client
 import json
-import pathlib
 import re
 import socket
 import ssl
 import subprocess
-import tempfile
 import threading
 import time
 import unittest
 
 from cluster import free_port, padded_film, resident_bytes, sha256, timed, wait_for
-from harness import plain_request
+from ffmpeg_tools import output_of
+from harness import Site, plain_request
 from home.https_site import PING, RST_STREAM, Http2Client, HttpsHome, make_certificate, tls_socket
 from suite import PATIENCE, sweep
 
@@ -23,11 +22,6 @@ FILM_MIB = 24
 PAGE = {"Hearth-Page": "1"}
 READER_STALL_S = 0.5  # Lets the home fill every buffer that it has.
 NO_RESET_S = 2.5  # By then the home would have reset a connection that lags behind.
-
-
-def curl(*arguments):
-    return subprocess.run(["curl", "-sS", "--noproxy", "*", *arguments], timeout=PATIENCE,
-                          capture_output=True, check=True).stdout
 
 
 def is_closed(connection):
@@ -40,10 +34,9 @@ def is_closed(connection):
         return True
 
 
-class OwnCertificateTest(unittest.TestCase):
+class OwnCertificateTest(Site):
     @classmethod
     def setUpClass(cls):
-        cls.work = pathlib.Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
         (cls.work / "media").mkdir()
         cls.film = padded_film(cls.work / "media/Colours.mp4", FILM_MIB).read_bytes()
         cls.ca, key = make_certificate(cls.work / "own")
@@ -65,7 +58,8 @@ class OwnCertificateTest(unittest.TestCase):
         return link["id"], link["mediaUrl"].removeprefix(cls.url)
 
     def curl(self, path, *arguments):
-        return curl("--cacert", self.ca, *arguments, self.url + path)
+        return output_of(["curl", "-sS", "--noproxy", "*", "--cacert", self.ca, *arguments,
+                          self.url + path])
 
     def status_of(self, path, *arguments):
         return int(self.curl(path, "-o", "/dev/null", "-w", "%{http_code}", *arguments))
@@ -239,9 +233,8 @@ class OwnCertificateTest(unittest.TestCase):
             wait_for("the handshake deadline", lambda: all(map(is_closed, idle)), pause=0.5)
 
 
-class OwnersSetupTest(unittest.TestCase):
+class OwnersSetupTest(Site):
     def setUp(self):
-        self.work = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
         (self.work / "media").mkdir()
         self.home = HttpsHome(self.work, self.work / "data", "--standalone", "--media",
                               self.work / "media")
@@ -275,7 +268,6 @@ class OwnersSetupTest(unittest.TestCase):
                              ("other.example", 421)):
             self.assertEqual(plain_request(self.port, "/", {"Host": host})[0], status)
         self.assertIn("HTTPS is off", self.home.https_command("off").stdout)
-        self.home.stop()
         self.home.up("--public-url", "music.example", "--public-listen", str(self.port))
         with self.assertRaises(ConnectionRefusedError):
             plain_request(self.port, "/")

@@ -2,15 +2,13 @@
 
 import contextlib
 import http.client
-import pathlib
 import shutil
 import socket
-import tempfile
 import unittest
 from typing import Any
 
-from cluster import ALBUM, MEDIA, wait_for
-from harness import LINK, Browser, Machine
+from cluster import ALBUM, wait_for
+from home.plain_site import PlainHomeTest
 
 URL, PROXY = "https://music.example.org", ("127.0.0.1", 24376)
 
@@ -20,21 +18,14 @@ def is_proxy_port_open() -> bool:
         return probe.connect_ex(PROXY) == 0
 
 
-class KeptSettingsTest(unittest.TestCase):
+class KeptSettingsTest(PlainHomeTest):
     def setUp(self) -> None:
-        work = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory(prefix="hearth-")))
-        self.pc = Machine(work / "pc")
-        self.addCleanup(self.pc.stop)
-        self.music = work / "Music"
-        self.music.mkdir()
-        shutil.copy(min(MEDIA.rglob("*.mp3")), self.music)
-        (self.music / "link").symlink_to(shutil.copytree(ALBUM, work / "Elsewhere"))
+        super().setUp()
+        (self.music / "link").symlink_to(shutil.copytree(ALBUM, self.work / "Elsewhere"))
         self.start()
 
     def start(self, *flags: str) -> None:
-        self.pc.stop()
-        self.page = Browser(self.pc.start("home", "--standalone", "--media", self.music, *flags,
-                                          until=LINK)[1])
+        self.page = self.pc.up("--standalone", "--media", self.music, *flags).page
 
     def save(self, status: int = 200, **setting: object) -> Any:
         return self.page.call("PUT", "setup/settings", setting, status)
@@ -66,7 +57,7 @@ class KeptSettingsTest(unittest.TestCase):
         self.start("--public-url", URL, "--transcode-jobs", "1")
         self.pc.said("To keep --public-url for every start, save it in the app")
         self.pc.said(r"To keep --transcode-jobs .*, set home.transcode_jobs in \S+/home.toml")
-        self.assertNotIn("keep --media", (self.pc.folder / "log").read_text())
+        self.assertNotIn("keep --media", self.pc.log())
         self.assertEqual(self.shown("publicUrl"), {"value": URL, "flag": "--public-url"})
         self.start()
         self.assertFalse(is_proxy_port_open())

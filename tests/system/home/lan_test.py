@@ -2,18 +2,17 @@
 
 import json
 import re
-import shutil
 import socket
 import subprocess
 import unittest
-import urllib.parse
 
-from cluster import MEDIA, wait_for
-from harness import LINK, USAGE, Browser, plain_request
+from cluster import wait_for
+from harness import USAGE, Browser
+from home.backup_site import PublicHome
+from home.plain_site import SONG, PlainHome, folder_with_song
 from outputs.friends_lan import LAPTOP, ORIGIN, PORT, LanTest, ip, lan_phone
 from suite import PATIENCE
 
-PUBLIC_PORT = 21443
 ELSEWHERE = "192.168.9.9"
 PUBLIC_CALLER = "198.51.100.7"
 INVITATION = r"/#/signin/(\w+)"
@@ -37,18 +36,15 @@ class PhonesTest(LanTest):
             ip(f"addr add {ELSEWHERE}/32 dev eth0")
 
     def setUp(self):
-        self.pc = self.machine("pc")
-        self.music = self.pc.folder / "Music"
-        self.music.mkdir()
-        self.song = min(MEDIA.rglob("*.mp3"))
-        shutil.copy(self.song, self.music)
+        self.pc = self.machine("pc", PlainHome)
+        self.music = folder_with_song(self.pc.folder / "Music")
 
     def start(self, *flags, until="data folder is"):
         self.pc.stop()
         return self.pc.start("home", *flags, until=until)
 
-    def ask(self, *words):
-        return self.pc.ask(*words)
+    def start_in_lan(self):
+        return self.pc.up("--lan", "auto", "--media", self.music).page
 
     def signed_in(self, *flags):
         phone = lan_phone()
@@ -64,21 +60,21 @@ class PhonesTest(LanTest):
         self.assertTrue(track["mediaUrl"].startswith(ORIGIN))
         self.assertEqual(lan_phone().send("GET", track["mediaUrl"])[0], 401)
         self.start()
-        self.assertEqual(phone.send("GET", track["mediaUrl"])[2], self.song.read_bytes())
-        self.assertNotRegex((self.pc.folder / "log").read_text(), INVITATION)
-        link = self.ask("link", "create", track["id"])
+        self.assertEqual(phone.send("GET", track["mediaUrl"])[2], SONG.read_bytes())
+        self.assertNotRegex(self.pc.log(), INVITATION)
+        link = self.pc.ask("link", "create", track["id"])
         self.assertTrue(link["url"].startswith(ORIGIN))
-        self.assertEqual(lan_phone().send("GET", link["mediaUrl"])[2], self.song.read_bytes())
-        app = self.ask("app-password", "create", "Player")
+        self.assertEqual(lan_phone().send("GET", link["mediaUrl"])[2], SONG.read_bytes())
+        app = self.pc.ask("app-password", "create", "Player")
         ping = f"{app['url']}/rest/ping?u={app['user']}&p={app['password']}&v=1.16.1&c=t"
         self.assertIn(b'status="ok"', lan_phone().send("GET", ping)[2])
-        lan_phone().sign_in(self.ask("login", "invite")["url"])
+        lan_phone().sign_in(self.pc.ask("login", "invite")["url"])
         self.start("--lan", "off")
         self.start()
         self.assertFalse(is_open())
 
     def test_it_is_off_until_asked_for(self):
-        page = Browser(self.start("--standalone", "--media", self.music, until=LINK)[1])
+        page = self.pc.up("--standalone", "--media", self.music).page
         self.assertFalse(is_open())
         self.assertIn("home.lan=auto", self.pc.run("login", "invite", "--lan", code=1))
         self.assertEqual(page.call("PUT", "lan", {"enabled": True}),
@@ -122,28 +118,25 @@ class PhonesTest(LanTest):
         self.assertIn("lan_host", self.pc.operate("home", "--lan-any-caller", code=USAGE))
 
     def test_a_login_of_the_lan_opens_nothing_at_the_public_address(self):
-        def at_public(path, cookie="", body=None):
-            headers = {"Host": "music.example", "Cookie": f"__Host-hearth={cookie}",
-                       "Hearth-Page": "1", "Content-Type": "application/json"}
-            return plain_request(PUBLIC_PORT, urllib.parse.urlsplit(path).path, headers,
-                                 "POST" if body else "GET", body and json.dumps(body))
+        self.pc = self.machine("public", PublicHome)
+        at_public = self.pc.at_public
 
         def redeem(invitation):
             token = re.search(INVITATION, invitation["url"])[1]
             return at_public("/api/v1/session", body={"invitation": token})
 
-        phone = self.signed_in("--https", "--public-url", "https://music.example",
-                               "--public-listen", f"127.0.0.1:{PUBLIC_PORT}")
-        cookie = re.search(r"=(\w+);", redeem(self.ask("login", "invite"))[1]["set-cookie"])[1]
+        phone = self.signed_in(*self.pc.flags)
+        self.pc.open_page_by_token()
+        cookie = re.search(r"=(\w+);", redeem(self.pc.ask("login", "invite"))[1]["set-cookie"])[1]
         self.assertEqual(at_public("/api/v1/homes", cookie)[0], 200)
         self.assertEqual(at_public("/api/v1/homes", phone.cookie.split("=")[1])[0], 401)
         for invitation in (phone.call("POST", f"{phone.home}/logins/invitations", {}),
-                           self.ask("login", "invite", "--lan")):
+                           self.pc.ask("login", "invite", "--lan")):
             self.assertEqual(redeem(invitation)[0], 401)
             self.assertTrue(invitation["url"].startswith(ORIGIN))
             lan_phone().sign_in(invitation["url"])
         track = phone.track()["id"]
-        self.assertEqual(at_public(self.ask("link", "create", track)["mediaUrl"])[0], 200)
+        self.assertEqual(at_public(self.pc.ask("link", "create", track)["mediaUrl"])[0], 200)
         own = phone.call("POST", f"{phone.home}/links", {"item": track})
         self.assertEqual(at_public(own["mediaUrl"])[0], 404)
         self.assertEqual(lan_phone().send("GET", own["mediaUrl"])[0], 200)
@@ -152,8 +145,7 @@ class PhonesTest(LanTest):
         self.assertEqual(phone.call("GET", f"{phone.home}/links")["unlistedItems"], [track])
 
     def test_a_home_without_a_screen_is_set_up_from_another_computer(self):
-        server = self.machine("server")
-        invitation = server.start("serve", "--public", "localhost:21000", until=r"hearth://\S+")[0]
+        invitation = self.serve()
         link = self.start("--standalone", until=re.escape(ORIGIN) + r"/login\S+")[0]
         for path in ("/", "/api/v1/setup", "/rest/ping"):
             self.assertEqual(lan_phone().send("GET", path)[0], 503)
@@ -168,10 +160,10 @@ class PhonesTest(LanTest):
         self.assertEqual(lan_phone().send("GET", link)[0], 401)
 
         phone = lan_phone()
-        phone.sign_in(self.ask("login", "invite")["url"])
-        server.stop()
+        phone.sign_in(self.pc.ask("login", "invite")["url"])
+        self.server.stop()
         self.start()
-        self.assertEqual(phone.send("GET", phone.track()["mediaUrl"])[2], self.song.read_bytes())
+        self.assertEqual(phone.send("GET", phone.track()["mediaUrl"])[2], SONG.read_bytes())
 
     def test_the_port_of_a_first_run_closes_with_it_and_a_screen_needs_none(self):
         self.pc.environment["DISPLAY"] = ":0"
@@ -200,18 +192,15 @@ class PhonesTest(LanTest):
             self.assertEqual([ports[home] for home in homes], ["24378", "24478"])
 
     def test_a_taken_port_is_reported_and_given_up_only_when_the_owner_says_so(self):
-        def start():
-            return Browser(self.start("--lan", "auto", "--media", self.music, until=LINK)[1])
-
-        start()
+        self.start_in_lan()
         for accepts, port in ((False, PORT), (True, PORT + 100)):
             self.pc.stop()
             with socket.create_server((LAPTOP, PORT)):
-                page = start()
+                page = self.start_in_lan()
                 self.assertIn(f"has port {PORT}", self.pc.attempt("doctor").stdout)
                 if accepts:
                     self.assertNotIn("change", page.call("DELETE", "lan/change"))
-            self.assertEqual(start().get("lan"),
+            self.assertEqual(self.start_in_lan().get("lan"),
                              {"enabled": True, "url": f"http://{LAPTOP}:{port}"})
 
     def test_another_home_at_the_address_neither_accepts_nor_clears_a_login(self):
@@ -238,7 +227,7 @@ class PhonesTest(LanTest):
         self.assertTrue(json.loads(text)["url"].startswith(ORIGIN), text)
 
     def test_the_address_follows_the_interface(self):
-        page = Browser(self.start("--lan", "wlan0", "--media", self.music, until=LINK)[1])
+        page = self.pc.up("--lan", "wlan0", "--media", self.music).page
         restore = ("link set wlan0 up", f"route replace {ELSEWHERE} dev wlan0")
         self.addCleanup(ip, *restore)
         ip("link set wlan0 down")
@@ -253,7 +242,7 @@ class PhonesTest(LanTest):
         ip("link add docker0 type veth peer name inner", "addr add 172.17.0.1/16 dev docker0",
            "link set docker0 up", "link set inner up")
         self.addCleanup(ip, "link del docker0")
-        page = Browser(self.start("--lan", "auto", "--media", self.music, until=LINK)[1])
+        page = self.start_in_lan()
         self.assertEqual(page.get("lan"), {"enabled": True, "url": ORIGIN})
         self.addCleanup(ip, "link set wlan0 up", f"route replace {ELSEWHERE} dev wlan0")
         ip("link set wlan0 down")
@@ -262,11 +251,7 @@ class PhonesTest(LanTest):
         self.assertIn("in no local network", page.get("lan")["problem"])
 
     def test_the_owner_is_told_once_of_a_new_network(self):
-        def start():
-            self.pc.stop()
-            return Browser(self.start("--lan", "auto", "--media", self.music, until=LINK)[1])
-
-        page = start()
+        page = self.start_in_lan()
         ip("addr add 10.44.0.17/24 dev wlan0")
         self.addCleanup(ip, "addr del 10.44.0.17/24 dev wlan0")
         self.assertIn("10.44.0.0", wait_for("the news", lambda: page.get("lan").get("newNetwork")))
@@ -274,12 +259,12 @@ class PhonesTest(LanTest):
         self.addCleanup(ip, "addr del 10.45.0.17/24 dev wlan0")
         wait_for("the second", lambda: "10.45.0.0" in page.get("lan")["newNetwork"])
         self.assertIn("10.44.0.0, 10.45.0.0", self.pc.attempt("doctor").stdout)
-        self.assertIn("newNetwork", start().get("lan"))
-        self.assertNotIn("newNetwork", start().call("DELETE", "lan/change"))
-        self.assertNotIn("newNetwork", start().get("lan"))
+        self.assertIn("newNetwork", self.start_in_lan().get("lan"))
+        self.assertNotIn("newNetwork", self.start_in_lan().call("DELETE", "lan/change"))
+        self.assertNotIn("newNetwork", self.start_in_lan().get("lan"))
 
     def test_doctor_says_where_the_local_name_leads(self):
-        self.start("--lan", "auto", "--media", self.music, until=LINK)
+        self.start_in_lan()
         (run := self.pc.folder / "system/avahi-daemon").mkdir(parents=True)
         avahi = self.enterContext(socket.create_server(str(run / "socket"), family=socket.AF_UNIX))
         avahi.settimeout(PATIENCE)

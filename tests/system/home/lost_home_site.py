@@ -28,11 +28,11 @@ class LostHomeTest(HomeTest):
 
         def outcome():
             try:
-                pc.page = Browser(f"http://{pc.page.host}{link}")
+                pc.page = Browser(pc.page.origin + link)
                 status, _, text = pc.page.send("GET", "/api/v1/manage/restore")
             except (OSError, http.client.HTTPException):  # The home restarts.
                 return None
             return status == 200 and b'"working"' not in text and json.loads(text)
         shown = wait_for("the restore", outcome)
-        pc.base = "homes/" + pc.page.get("homes")["homes"][0]["id"]
+        pc.base = pc.page.first_home()
         return shown

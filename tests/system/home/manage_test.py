@@ -3,14 +3,13 @@
 import http.client
 import json
 import pathlib
-import shutil
 import socket
-import tempfile
 import unittest
 import urllib.parse
 
-from cluster import MEDIA, settle, wait_for
-from harness import LINK, USAGE, Browser, Machine, Phone
+from cluster import wait_for
+from harness import USAGE, Phone
+from home.plain_site import PlainHomeTest, folder_with_song
 
 
 def at(route, path):
@@ -22,33 +21,24 @@ def serves_dlna():
         return probe.connect_ex(("127.0.0.1", 8200)) == 0
 
 
-class ManageTest(unittest.TestCase):
+class ManageTest(PlainHomeTest):
     def setUp(self):
-        self.work = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory(prefix="hearth-")))
-        self.pc = Machine(self.work / "pc")
-        self.addCleanup(self.pc.stop)
-        self.disks = self.work / "disks"
-        self.music, self.more = self.folder("Music"), self.folder("disks/More")
-        self.page = self.home = None
+        super().setUp()
+        self.disks, self.more = self.work / "disks", self.folder("disks/More")
 
     def folder(self, name):
-        folder = self.work / name
-        folder.mkdir(parents=True)
-        shutil.copy(min(MEDIA.rglob("*.mp3")), folder)
-        return folder
+        return folder_with_song(self.work / name)
 
     def start(self, *flags):
-        self.pc.stop()
-        self.page = Browser(self.pc.start("home", "--admin", "127.0.0.1:0", *flags, until=LINK)[1])
-        self.home = f"homes/{self.page.get('homes')['homes'][0]['id']}"
+        self.page = self.pc.up("--admin", "127.0.0.1:0", *flags).page
 
     def start_with_phone(self, *flags):
         self.start("--lan", "lo", "--media", self.music, "--media-root", self.disks, *flags)
         return self.phone()
 
     def phone(self, **whom):
-        path = f"{self.home}/logins/invitations"
-        return Phone.invited(self.page.call("POST", path, {"lan": True, **whom}, 201)["url"])
+        invitation = self.pc.call("POST", "logins/invitations", {"lan": True, **whom}, 201)
+        return Phone.invited(invitation["url"])
 
     def folders(self):
         return [pathlib.Path(each["path"]) for each in self.page.get("manage/folders")["folders"]]
@@ -117,9 +107,7 @@ class ManageTest(unittest.TestCase):
 
     def scan(self):
         """The paths of the missing folders with their reasons, and how many tracks can play."""
-        run = self.page.call("POST", f"{self.home}/rescan", status=202)["run"]
-        settle(lambda: self.page.get(f"{self.home}/scan"), gauge=self.pc.work_pending, run=run)
-        missing = self.page.get(f"{self.home}/scan").get("missing", [])
+        missing = self.pc.rescan().call("GET", "scan").get("missing", [])
         return ({each["path"]: each["reason"] for each in missing},
                 sum(each.get("available", True) for each in self.page.items("view=tracks")))
 
@@ -142,7 +130,7 @@ class ManageTest(unittest.TestCase):
 
     def test_only_an_owner_manages_and_only_the_computer_has_the_backups(self):
         phone = self.start_with_phone()
-        self.page.call("POST", f"{self.home}/persons", {"name": "Mia", "everything": True}, 201)
+        self.pc.call("POST", "persons", {"name": "Mia", "everything": True}, 201)
         mia = self.phone(person="Mia")
         self.assertEqual([each.get("session")["can"]["manage"] for each in (self.page, phone, mia)],
                          [True, True, False])
@@ -225,12 +213,12 @@ class ManageTest(unittest.TestCase):
 
     def test_a_restore_keeps_what_was_chosen_since_the_start(self):
         phone = self.start_with_phone("--dlna", "lo", "--backup-folder", self.work / "first")
-        track = wait_for("the scan", lambda: phone.items("view=tracks"))[0]["id"]
+        track = self.pc.settle().view("tracks")[0]["id"]
         self.page.call("PUT", "manage/backup-folder", {"path": f"{self.work}/no/such"}, 400)
         self.page.call("PUT", "manage/backup-folder", {"path": f"{self.work}/second"}, 204)
         path = self.backups()["backups"][0]["path"]
         self.assertIn("/second/", path)
-        phone.send("PUT", f"/api/v1/{self.home}/items/{track}/favourite")
+        phone.send("PUT", f"/api/v1/{self.pc.base}/items/{track}/favourite")
         phone.call("PUT", "manage/dlna", {"enabled": False}, 200)
         phone.call("POST", "manage/folders", {"path": str(self.more)}, 204)
         (self.work / "cut").write_bytes(pathlib.Path(path).read_bytes()[:-9])
@@ -244,10 +232,7 @@ class ManageTest(unittest.TestCase):
         self.assertIn("/second/", self.back_up(phone)["folder"])
 
     def test_a_joined_home_is_changed_checked_and_restored(self):
-        server = Machine(self.work / "server")
-        self.addCleanup(server.stop)
-        invitation = server.start("serve", "--public", "localhost:21000", until=r"hearth://\S+")[0]
-        phone = self.start_with_phone("--join", invitation, "--account", "ann", "--dlna", "lo",
+        phone = self.start_with_phone("--join", self.serve(), "--account", "ann", "--dlna", "lo",
                                       "--media", self.more)
         phone.call("PUT", "manage/dlna", {"enabled": False}, 200)
         phone.call("DELETE", at("folders", self.more), status=204)
@@ -256,7 +241,7 @@ class ManageTest(unittest.TestCase):
         self.assertEqual(self.restore(self.back_up(phone)["backups"][0]["path"])["state"], "done")
         wait_for("a clean check",
                  lambda: not phone.call("POST", "manage/doctor", status=200)["findings"], pause=1)
-        server.stop()
+        self.server.stop()
         finding = phone.call("POST", "manage/doctor", status=200)["findings"][-1]
         self.assertIn("cannot reach its server", finding["summary"])
 
@@ -274,7 +259,7 @@ class ManageTest(unittest.TestCase):
 
     def test_the_app_shows_what_the_doctor_finds(self):
         phone = self.start_with_phone("--media", self.more, "--backup-folder", self.work / "usb")
-        wait_for("the scan", lambda: len(phone.items("view=tracks")) == 2)
+        self.assertEqual(len(self.pc.settle().view("tracks")), 2)
         self.back_up(phone)
         self.assertEqual(phone.call("POST", "manage/doctor", status=200)["findings"], [])
         (self.work / "usb").rename(self.work / "unplugged")
@@ -282,7 +267,7 @@ class ManageTest(unittest.TestCase):
             self.assertEqual([each["check"] for each in shown["findings"]], ["backup-disk"])
         self.more.rename(self.work / "gone")
         self.assertIn("is missing", self.back_up(phone)["problem"])
-        phone.send("POST", f"/api/v1/{self.home}/rescan")
+        phone.send("POST", f"/api/v1/{self.pc.base}/rescan")
         wait_for("both findings", lambda: len(phone.get("manage/health")["findings"]) == 2)
         steps = json.loads(self.pc.attempt("doctor", "--json", "--data", self.pc.data).stdout)
         warned = [f"{step['detail']}: {step['remedy']}" for step in steps["steps"]

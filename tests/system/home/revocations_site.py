@@ -1,7 +1,6 @@
 """A family's home, from which the owner takes access away."""
 
 import json
-import re
 import shutil
 import subprocess
 
@@ -22,9 +21,7 @@ class FamilyTest(HomeTest):
         pc.said("backup.made")
         self.kept, self.revoked = pc.grant("kept"), pc.grant("revoked")
         pc.call("POST", "persons", {"name": "Ben", "everything": True}, 201)
-        url = pc.call("POST", "logins/invitations", {"person": "Ben"}, 201)["url"]
-        head = pc.at_public("/api/v1/session", body={"invitation": url.rsplit("/", 1)[1]})[1]
-        self.cookie = re.search(r"=(\w+);", head["set-cookie"])[1]
+        self.cookie = pc.sign_in(person="Ben")["cookie"]
         self.song = pc.view("tracks")[0]["id"]
         self.as_ben(pc, "playlists", {"name": "Diary", "items": [self.song]})
         pc.call("POST", f"items/{self.song}/plays")

@@ -1,6 +1,5 @@
 """What was revoked, limited, erased or cleared stays so through copies, moves and restores."""
 
-import json
 import shutil
 import unittest
 
@@ -79,19 +78,16 @@ class CopyTest(FamilyTest):
     def test_a_container_that_keeps_only_its_data_folder_needs_no_confirmation(self):
         pc = self.begin()
         self.take_away()
-        pc.process.kill()
-        pc.process.wait()
+        pc.kill()
         shutil.rmtree(pc.folder / ".local/state")
         self.assert_taken_away(pc.up().settle())
 
     def test_a_revoked_device_waits_for_the_server_after_a_folder_is_put_back(self):
         flags = self.joining()
         pc, laptop = self.pc.up(*flags, "--media", self.music).settle(), self.home("laptop")
-        code = laptop.start("gateway", *flags[:2], "--admin", "127.0.0.1:0", "--http",
-                            "127.0.0.1:0", until=r"code +(\S+)")[1]
-        pc.run("pair", code, "--yes")
+        laptop.start_gateway(flags[1], pc)
         wait_for("the device", lambda: "Dawn" in laptop.attempt("library", "ls").stdout, pause=0.5)
-        link = json.loads(laptop.run("link", "create", pc.view("tracks")[0]["id"], "--json"))
+        link = laptop.ask("link", "create", pc.view("tracks")[0]["id"])
         path = "/api/v1/shared/" + link["url"].rsplit("/", 1)[1]
         self.assertEqual(pc.at_public(path)[0], 200)
         copy = self.copy(pc.data)

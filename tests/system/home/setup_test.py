@@ -3,29 +3,28 @@
 import os
 import pty
 import re
-import shutil
 import subprocess
 import unittest
 
 from cluster import MEDIA, PROGRAM, wait_for
 from harness import LINK, USAGE, Browser, Site
+from home.plain_site import PlainHome, folder_with_song
 
 
 class SetupTest(Site):
+    home_type = PlainHome
+
     def setUp(self):
-        self.pc = self.machine("pc")
-        self.music = self.pc.folder / "My Music"
-        self.music.mkdir()
-        shutil.copy(min(MEDIA.rglob("*.mp3")), self.music)
+        self.pc = self.home("pc")
+        self.music = folder_with_song(self.pc.folder / "My Music")
 
     def start_home(self, *flags, machine=None):
-        started = (machine or self.pc).start("home", "--admin", "127.0.0.1:0", *flags, until=LINK)
-        return Browser(started.group(1))
+        return (machine or self.pc).up("--admin", "127.0.0.1:0", *flags).page
 
     def test_from_an_empty_folder_to_a_share(self):
         invitation = self.serve()
         friend = self.machine("ben")
-        friend.run("account", "create", "ben", "--join", invitation, "--recovery-key-file", "key")
+        friend.create_account("ben", invitation)
         (self.pc.folder / ".config").mkdir()
         (self.pc.folder / ".config/user-dirs.dirs").write_text('XDG_MUSIC_DIR="$HOME/My Music"\n')
         page = self.start_home("--standalone")
@@ -61,7 +60,7 @@ class SetupTest(Site):
         wait_for("the friend to see the share", lambda: track in friend.attempt(
             "library", "ls", "--view", "tracks", "--json").stdout, pause=0.5)
         self.assertIn("ben", self.pc.run("share", "ls"))
-        log = (self.pc.folder / "log").read_text()
+        log = self.pc.log()
         self.assertEqual(len(re.findall(LINK, log)), 1)
         for secret in (key, invitation):
             self.assertNotIn(secret, log)
@@ -72,7 +71,6 @@ class SetupTest(Site):
         self.assertEqual(page.get("setup")["join"], {"state": "done", "recoveryKey": key})
         self.assertEqual(page.call("DELETE", "setup/recovery-key")["join"], {"state": "done"})
         self.assertFalse(page.call("POST", "setup/finish")["firstRun"])
-        self.pc.stop()
         self.start_home()
         setup = page.get("setup")
         self.assertEqual((setup["firstRun"], setup["folders"], setup["join"]),
@@ -87,7 +85,7 @@ class SetupTest(Site):
         invitation = self.serve()
         first = self.start_home("--join", invitation, "--account", "ann", "--media", self.music)
         self.assertFalse(first.get("setup")["firstRun"])
-        second = self.start_home("--standalone", "--name", "Attic", machine=self.machine("attic"))
+        second = self.start_home("--standalone", "--name", "Attic", machine=self.home("attic"))
         second.join(invitation=invitation)
         refused = second.call("POST", "setup/join", {"invitation": invitation}, 409)
         self.assertEqual(refused["code"], "join_under_way")
@@ -103,23 +101,19 @@ class SetupTest(Site):
         self.assertIn("hearth pair --new", second.get("account", 403)["detail"])
 
         # The page's choice replaces the folders that --join remembered.
-        self.pc.stop()
         self.start_home()
         first.call("PUT", "setup/folders", {"folders": [str(MEDIA / "Films")]})
-        self.pc.stop()
         self.start_home()
         self.assertEqual(first.get("setup")["folders"], [str(MEDIA / "Films")])
 
     def test_a_page_never_uses_the_device_of_another_account(self):
         invitation = self.serve()
         self.start_home("--join", invitation, "--account", "ann", "--media", self.music)
-        self.pc.stop()
         ben = self.machine("ben")
-        ben.run("account", "create", "ben", "--join", invitation, "--recovery-key-file", "key")
+        ben.create_account("ben", invitation)
         page = self.start_home("--manager", ben.folder / ".local/share/hearth/client")
         page.get("devices", 403)
         page.call("POST", "account/delete", {"name": "ben"}, 403)
-        self.pc.stop()
         self.start_home("--http-host", "nas.example").get("account", 404)
 
     def test_a_failed_join_says_why_and_can_be_repeated(self):
@@ -142,7 +136,7 @@ class SetupTest(Site):
 
     def test_the_account_that_this_pc_manages_takes_the_home(self):
         invitation = self.serve()
-        self.pc.run("account", "create", "ann", "--join", invitation, "--recovery-key-file", "key")
+        self.pc.create_account("ann", invitation)
         page = self.start_home("--standalone")
         self.assertIn("already manages", page.join(invitation=invitation, account="bob")["problem"])
         self.assertEqual(page.join(invitation=invitation, account="ann"), {"state": "done"})
@@ -158,11 +152,9 @@ class SetupTest(Site):
         self.assertNotIn("parent", page.get("setup/browse?path=/"))
         page.call("GET", "setup/browse", status=401, headers={"Hearth-Page-Key": "0"})
         self.assertEqual(page.get("setup")["folders"], [str(self.music)])
-        self.pc.stop()
         page = self.start_home("--media", self.music)
         both = [str(self.music), str(MEDIA / "Films")]
         self.assertEqual(page.call("PUT", "setup/folders", {"folders": both})["folders"], both)
-        self.pc.stop()
         self.assertFalse(self.start_home().get("setup")["firstRun"])
 
     def test_plain_hearth_home_starts_the_setup_only_at_a_terminal(self):

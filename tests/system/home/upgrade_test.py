@@ -2,12 +2,10 @@
 
 import contextlib
 import http.client
-import json
 import os
 import pathlib
 import shutil
 import subprocess
-import tempfile
 import threading
 import time
 import unittest
@@ -16,7 +14,8 @@ import urllib.request
 
 from clocks import Clocks
 from cluster import ALBUM, PROGRAM, wait_for
-from harness import LINK, UNREACHABLE, USAGE, Browser, Machine
+from harness import UNREACHABLE, USAGE, Browser, Site
+from home.plain_site import PlainHome
 from suite import PATIENCE
 
 UNUSED_AFTER_MS, REMOVED_AFTER_MS = 600_000, 30_000
@@ -25,10 +24,9 @@ SETTLED_S = 6
 INVITATION = f"hearth://a.test:1,b.test:2/{'0' * 32}/{'1' * 32}"
 
 
-class StartTest(unittest.TestCase):
+class StartTest(Site):
     def setUp(self):
-        self.work = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory(prefix="hearth-")))
-        self.pc = Machine(self.work / "pc")
+        self.pc = self.machine("pc")
         self.addCleanup(self.pc.attempt, "stop", "--data", self.pc.data)
         self.pc.environment.update(DISPLAY=":99", PATH=f"{self.work}:{os.environ['PATH']}")
         (self.work / "xdg-open").write_text(
@@ -84,20 +82,22 @@ class StartTest(unittest.TestCase):
         self.assertIn("give a number", self.shown())
 
 
-class UpgradeTest(unittest.TestCase):
+class UpgradeTest(Site):
+    home_type = PlainHome
+
     def setUp(self):
-        self.work = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory(prefix="hearth-")))
         self.program = self.work / "tree/bin/hearth"
         self.program.parent.mkdir(parents=True)
         for name in ("hearth", "hearth-prober", "hearth-sandbox"):
             shutil.copy(pathlib.Path(PROGRAM).with_name(name), self.program.parent)
-        self.pc, self.clocks = Machine(self.work / "pc"), Clocks(self.work)
-        self.addCleanup(self.pc.stop)
+        self.pc, self.clocks = self.home("pc"), Clocks(self.work)
+        self.pc.program = self.program
         self.pc.environment.update(self.clocks.environment)
-        self.music = shutil.copytree(ALBUM, self.work / "Music")
-        self.page = Browser(self.pc.start("home", "--standalone", "--media", self.music, "--http",
-                                          "127.0.0.1:0", until=LINK, program=self.program)[1])
-        self.track = wait_for("the scan", lambda: self.page.items("view=tracks"))[0]
+        self.restart_with("--standalone", "--media", ALBUM, "--http", "127.0.0.1:0")
+        self.track = self.pc.settle().view("tracks")[0]
+
+    def restart_with(self, *flags):
+        self.page = self.pc.up(*flags).page
 
     def install(self, script=None):
         new = pathlib.Path(shutil.copy(PROGRAM, self.work))
@@ -120,7 +120,7 @@ class UpgradeTest(unittest.TestCase):
         self.assertTrue(urllib.request.urlopen(self.track["mediaUrl"], timeout=PATIENCE).read())
 
     def test_the_command_and_the_app_name_the_same_build(self):
-        build, health = json.loads(self.pc.run("version", "--json")), self.page.get("manage/health")
+        build, health = self.pc.ask("version"), self.page.get("manage/health")
         self.assertRegex(self.pc.run("--version"), r"^hearth [\d.]+ \(([0-9a-f]{8}|unknown)\)$")
         self.assertEqual(health, {"version": build["version"], "commit": build["commit"],
                                   "findings": []})
@@ -150,10 +150,6 @@ class UpgradeTest(unittest.TestCase):
         self.assertTrue(self.page.items("view=tracks"))
         self.install()
         wait_for("the new program", self.runs_installed, pause=0.2)
-
-    def restart_with(self, *flags):
-        self.pc.stop()
-        self.page = Browser(self.pc.start("home", *flags, until=LINK, program=self.program)[1])
 
     def test_a_token_from_a_pipe_outlasts_a_failed_trial_and_two_upgrades(self):
         pipe = self.work / "pipe"

@@ -1,25 +1,22 @@
 """A home serves its wifi and a VPN together. A third network namespace holds the VPN's phones."""
 
 import fcntl
-import http.client
 import json
 import os
 import re
 import select
-import shutil
 import struct
 import subprocess
 import threading
 import unittest
-import urllib.parse
 
 from access.family_site import make_song
 from cluster import wait_for
-from harness import LINK, NOT_FOUND, USAGE, Browser, Machine
-from outputs.friends_lan import LAPTOP, LanTest, enter_new_namespace, ip
-from suite import PATIENCE
+from harness import NOT_FOUND, USAGE, Phone
+from harness.clients import Client
+from home.plain_site import PlainHome
+from outputs.friends_lan import LAPTOP, PORT, LanTest, enter_new_namespace, ip
 
-PORT = 24378
 HOME, HOME6 = "100.101.102.103", "fd7a:115c:a1e0::1"
 AWAY, AWAY6, PUBLIC = "100.88.1.2", "fd7a:115c:a1e0::2", "203.0.113.9"
 WIFI, VPN = f"http://{LAPTOP}:{PORT}", f"http://{HOME}:{PORT}"
@@ -73,9 +70,7 @@ class VpnTest(LanTest):
         make_song(cls.work / "media/Song.mp3", 300)
 
     def setUp(self):
-        self.pc = Machine(self.work / "pc")
-        self.addCleanup(shutil.rmtree, self.pc.folder)
-        self.addCleanup(self.pc.stop)
+        self.pc = self.machine("pc", PlainHome)
 
     def connect(self, name="tailscale0", address=f"{HOME}/32", peers=(AWAY, PUBLIC)):
         with self.namespace(self.away):
@@ -92,41 +87,22 @@ class VpnTest(LanTest):
 
     def start(self, *flags):
         """Returns what the home has printed."""
-        self.pc.stop()
-        self.pc.start("home", "--standalone", "--media", self.work / "media", *flags,
-                      until="data folder is")
-        log = (self.pc.folder / "log").read_text()
-        self.page = Browser(re.search(LINK, log)[1])
-        return log
+        self.pc.up("--standalone", "--media", self.work / "media", *flags).said("data folder is")
+        self.page = self.pc.settle().page
+        return self.pc.log()
 
-    def send(self, where, url, body=None, source="", **headers):
-        parts = urllib.parse.urlsplit(url)
-        connection = http.client.HTTPConnection(parts.hostname, parts.port, PATIENCE,
-                                                (source, 0) if source else None)
-        self.addCleanup(connection.close)
-        with self.namespace(where):
-            connection.connect()
-        connection.request("GET" if body is None else "POST", f"{parts.path or '/'}?{parts.query}",
-                           json.dumps(body) if body else None, {"Hearth-Page": "1", **headers})
-        answer = connection.getresponse()
-        return answer.status, answer.headers, answer.read()
+    def send(self, where, url, body=None, source=None, **headers):
+        client = Client(url, network=lambda: self.namespace(where), source=source,
+                        headers={"Hearth-Page": "1"})
+        return client.send("GET" if body is None else "POST", url, body or None, **headers)
 
     def assert_plays(self, where, invitation):
-        origin, token = invitation.split("/#/signin/")
-        status, head, text = self.send(where, f"{origin}/api/v1/session", {"invitation": token})
-        self.assertEqual(status, 200, text)
-
-        def get(url):
-            return self.send(where, url, Cookie=head["set-cookie"].split(";")[0])[2]
-
-        home = json.loads(get(f"{origin}/api/v1/homes"))["homes"][0]["id"]
-        tracks = f"{origin}/api/v1/homes/{home}/views/tracks"
-        url = wait_for("the scan", lambda: json.loads(get(tracks))["items"])[0]["mediaUrl"]
-        self.assertTrue(url.startswith(origin), url)
-        self.assertEqual(get(url), (self.work / "media/Song.mp3").read_bytes())
+        phone = Phone.invited(invitation, network=lambda: self.namespace(where))
+        self.assertEqual(phone.fetch(phone.track()["mediaUrl"]),
+                         (self.work / "media/Song.mp3").read_bytes())
 
     def invite(self, *flags):
-        return json.loads(self.pc.run("login", "invite", *flags, "--json"))
+        return self.pc.ask("login", "invite", *flags)
 
     def test_the_printed_link_of_a_vpn_alone_works(self):
         self.connect()
@@ -147,7 +123,7 @@ class VpnTest(LanTest):
         self.pc.run("login", "approve", asked["Code"])
         token = ask("Users/AuthenticateWithQuickConnect", asked)["AccessToken"]
         songs = f"Items?includeItemTypes=Audio&ApiKey={token}"
-        (song,) = wait_for("the scan", lambda: ask(songs)["Items"])
+        (song,) = ask(songs)["Items"]
         for where, origin in ((self.away, VPN), (self.devices, WIFI)):
             self.assertEqual(self.send(where, f"{origin}/Audio/{song['Id']}/stream")[2],
                              (self.work / "media/Song.mp3").read_bytes())
