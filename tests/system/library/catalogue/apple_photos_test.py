@@ -1,6 +1,5 @@
 """What Apple Photos hides or has recently deleted is not in the library."""
 
-import json
 import pathlib
 import random
 import shutil
@@ -91,8 +90,7 @@ class ApplePhotosTest(HiddenSite):
         photo, folder = self.item(ONE), self.item(APPLE)
         album = self.playlist(photo)
         self.pc.call("PUT", f"items/{photo['id']}/rating", {"rating": 4})
-        links = [self.pc.call("POST", "links", {"item": each["id"]}, 201)
-                 for each in (photo, folder)]
+        links = [self.link(each["id"]) for each in (photo, folder)]
         ben = self.limit_ben(APPLE)
         file = self.music / APPLE / "database/Photos.sqlite"
         whole, unknown = file.read_bytes(), self.work / "unknown.photoslibrary"
@@ -114,12 +112,10 @@ class ApplePhotosTest(HiddenSite):
                 self.assertIn(cause, problem["detail"])
         put(file, whole)
         self.wait_until_listed(self.music, ONE, OTHER)
-        (entry,) = self.pc.call("GET", f"items?parent={album}")["items"]
+        (entry,) = self.children(album)
         self.assertEqual((entry["id"], entry["rating"]), (photo["id"], 4))
         self.assertEqual(len(ben("views/photos")["items"]), 2)
-        given = [json.loads(self.pc.at_public(f"/api/v1/shared/{name_of(link['url'])}")[2])
-                 for link in links]
-        self.assertEqual([each.get("item", {}).get("title") for each in given],
+        self.assertEqual([self.as_guest(link).get("item", {}).get("title") for link in links],
                          [photo["title"], folder["title"]])
 
 

@@ -1,10 +1,8 @@
 """Subtitles in the code pages of Windows, and in Unicode, read by the real prober."""
 
-import pathlib
-import tempfile
 import unittest
 
-from library.catalogue.prober_client import SRT, Prober
+from library.catalogue.prober_client import SRT, ProberSite
 
 # Each is said among plain lines. The marks … ’ „ “ are those that Windows adds to ISO 8859.
 DIALOGUES = (
@@ -48,15 +46,9 @@ def subtitles(lines):
     return "".join(cue.format(at + 1, *divmod(at, 60), line) for at, line in enumerate(lines))
 
 
-class CodePagesTest(unittest.TestCase):
-    def setUp(self):
-        self.folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
-        self.prober = Prober()
-        self.addCleanup(self.prober.close)
-
+class CodePagesTest(ProberSite):
     def read(self, content):
-        (self.folder / "a.srt").write_bytes(content)
-        return self.prober.ask(SRT, self.folder / "a.srt").decode()
+        return self.ask(SRT, self.put("a.srt", content)).decode()
 
     def test_subtitles_of_full_length_are_read_in_each_code_page(self):
         for code, line in DIALOGUES:

@@ -2,6 +2,7 @@
 
 import functools
 import http.client
+import json
 import pathlib
 import shutil
 import socket
@@ -9,7 +10,9 @@ import subprocess
 import tempfile
 import urllib.parse
 
-from cluster import PROGRAM, Cluster, alive, wait_for
+from cluster import Cluster, Refused, alive
+from harness import Home, plain_request
+from harness.site import clean_up_after
 from suite import PATIENCE
 
 
@@ -37,27 +40,26 @@ def scratch_folder(add_cleanup):
     return folder
 
 
-class Relayed(Cluster):
+class Content:
+    """What a test asks in the same way of a `ContentHome` and of a `Relayed`."""
+
     def item(self, title):
         return next(item for item in self.media_items() if item["title"] == title)
 
     def get(self, url, headers=None, method="GET"):
-        return self.request(target_of(url), headers or {}, method)
+        return plain_request(self.port, target_of(url), headers, method)
 
     def begin(self, url, version="1.1"):
         """The response, with its body still to be read."""
         with socket.socket() as client:
             client.settimeout(PATIENCE)
             client.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, 1 << 17)
-            client.connect((self.host, self.port))
+            client.connect(("127.0.0.1", self.port))
             client.sendall(f"GET {target_of(url)} HTTP/{version}\r\n"
-                           f"Host: {self.host}:{self.port}\r\n\r\n".encode())
+                           f"Host: 127.0.0.1:{self.port}\r\n\r\n".encode())
             response = http.client.HTTPResponse(client)
         response.begin()
         return response
-
-    def home_pid(self):
-        return self.one("home")["pid"]
 
     def children(self, name):
         found = subprocess.run(["pgrep", "-P", str(self.home_pid()), name],
@@ -65,23 +67,59 @@ class Relayed(Cluster):
         return {pid for pid in map(int, found.stdout.split()) if alive(pid)}
 
 
-class Standalone(Relayed):
-    def start(self):
-        command = [PROGRAM, "home", "--standalone", "--data", self.data,
-                   "--http", f"127.0.0.1:{self.port}", *self.options]
-        for folder in self.media:
-            command += ["--media", folder]
-        with open(self.log_file, "wb") as log:
-            self.process = subprocess.Popen(command, stdout=log, stderr=log, env=self.environment)
-        wait_for("the home", lambda: "The home is up" in self.log())
-        return self
+class ContentHome(Content, Home):
+    """A standalone home, which serves its content itself."""
 
-    @property
-    def token(self):
-        return (self.data / "token").read_text().strip()
+    @classmethod
+    def serving(cls, site, *folders, options=(), name="pc"):
+        """Returns a settled home, which ends with `site`. That is a `Site` or one of its cases."""
+        media = [word for folder in folders for word in ("--media", folder)]
+        home = cls(site.folder_for(name), "--standalone", *media, *options)
+        clean_up_after(site, home.stop)
+        return home.up().settle()
+
+    def items(self, query=""):
+        """Everything in the library. A folder comes before what it holds."""
+        path = f"/api/v1/{self.base}/items?{query}limit=500"
+        status, _, body = self.page.send("GET", path)
+        if status != 200:
+            raise Refused(path, status, body)
+        items = json.loads(body)["items"]
+        return items + [inner for item in items if item["kind"] == "container"
+                        for inner in self.items(f"parent={item['id']}&")]
+
+    def media_items(self):
+        return [item for item in self.items() if item["kind"] != "container"]
+
+    def fetch(self, item):
+        status, _, body = self.get(item["mediaUrl"])
+        assert status == 200, (status, body[:300])
+        return body
+
+    def read(self, path):
+        return self.call("GET", path)
+
+    def printed(self, *command):
+        return self.run(*command)
 
     def home_pid(self):
         return self.process.pid
 
-    def home_admin(self):
-        return (self.data / "admin").read_text()
+
+class Relayed(Content, Cluster):
+    """A home whose content comes through a relay and a gateway."""
+
+    @classmethod
+    def serving(cls, site, *folders, options=(), regions="eu,us,ap"):
+        cluster = cls(folders, site.folder_for("cluster"), regions, options=options)
+        clean_up_after(site, cluster.close)
+        return cluster.start().settle()
+
+    def read(self, path):
+        return self.api(f"homes/{self.home()['id']}/{path}")
+
+    def printed(self, *command):
+        return self.run(*command).stdout.decode()
+
+    def home_pid(self):
+        return self.one("home")["pid"]

@@ -7,16 +7,17 @@ import os
 import random
 import signal
 import struct
-import subprocess
 import time
 import unittest
 import urllib.parse
 import wave
 
 from cluster import alive, freeze, in_background, sha256, wait_for
-from library.catalogue.content_site import (Relayed, Standalone, ffmpeg, jpeg, scratch_folder,
-                                            target_of, with_query)
-from suite import IS_LONG, long_only
+from harness import Site
+from library.catalogue.content_site import ContentHome, Relayed, ffmpeg, jpeg, target_of, with_query
+from library.catalogue.disks import mount_share
+from library.films.evening_library import put
+from suite import IS_LONG, PATIENCE, POLL_S, long_only
 
 CUE = "1\n00:00:00,500 --> 00:00:01,500\n{}\n\n"
 CUT = (http.client.IncompleteRead, ConnectionResetError)
@@ -33,6 +34,7 @@ def lying_on_its_side(picture):
 def write_noise(path, megabytes):
     """Writes a WAV file, and returns its samples as big-endian LPCM."""
     samples = bytearray(random.Random(path.name).randbytes(megabytes << 20))
+    path.parent.mkdir(exist_ok=True)
     with wave.open(str(path), "wb") as out:
         out.setparams((2, 2, 44100, 0, "NONE", ""))
         out.writeframes(samples)
@@ -45,13 +47,12 @@ class ContentCases:
 
     @classmethod
     def setUpClass(cls):
-        cls.folder = folder = scratch_folder(cls.addClassCleanup)
+        cls.folder = folder = cls.work / "media"
         cls.samples = write_noise(folder / "Long.wav", 24)
         for name, megabytes in (("Edited", 24), ("Truncated", 24), ("Leased", 1), ("Renamed", 1)):
             write_noise(folder / f"{name}.wav", megabytes)
         half_white = jpeg("color=black:640x320,drawbox=w=320:c=white:t=fill")
         (folder / "Photo.jpg").write_bytes(lying_on_its_side(half_white))
-        (folder / "Album").mkdir()
         write_noise(folder / "Album/Track.wav", 1)
         (folder / "Album/cover.jpg").write_bytes(half_white)
         ffmpeg("-f", "lavfi", "-i", "testsrc=d=2:s=64x48", "-f", "srt", "-i", "-",
@@ -59,15 +60,15 @@ class ContentCases:
         (folder / "Film.de.srt").write_text(CUE.format("Draußen"))
         ffmpeg("-f", "lavfi", "-i", "sine=d=1", "-metadata", "composer=Dvořák",
                "-metadata", "conductor=Kubelík", folder / "Symphony.flac")
-        cls.site = cls.site_type([folder])
-        cls.addClassCleanup(cls.site.close)
-        cls.site.start().scanned(10)
+        cls.site = cls.site_type.serving(cls, folder)
+        assert len(cls.site.media_items()) >= 10
 
     def lpcm_url(self, title="Long"):
         return with_query(self.site.item(title)["transcodeUrl"], "format=lpcm")
 
     def wait_for_earlier_jobs(self):
-        wait_for("the jobs of other tests to end", lambda: not self.site.children("ffmpeg"))
+        wait_for("the jobs of other tests to end", lambda: not self.site.children("ffmpeg"),
+                 pause=POLL_S)
 
     def test_text_tags_are_shown_and_found(self):
         item = self.site.item("Symphony")
@@ -75,16 +76,15 @@ class ContentCases:
         self.assertEqual(item["composer"], "Dvořák")
         self.assertNotIn("tags", self.site.item("Long"))
         for name, value in item["tags"].items():
-            found = self.site.pages(
-                f"homes/{self.site.home()['id']}/search?q={urllib.parse.quote(value)}")
+            found = self.site.read(f"search?q={urllib.parse.quote(value)}")["items"]
             self.assertEqual([one["id"] for one in found], [item["id"]])
-            self.assertRegex(self.site.run("library", "show", item["id"]).stdout.decode(),
+            self.assertRegex(self.site.printed("library", "show", item["id"]),
                              rf"(?m)^{name} +{value}$")
 
     def test_ranges_of_any_size_follow_each_other_on_one_connection(self):
         target = target_of(self.site.item("Long")["mediaUrl"])
         content = (self.folder / "Long.wav").read_bytes()
-        connection = self.site.connection()
+        connection = http.client.HTTPConnection("127.0.0.1", self.site.port, timeout=PATIENCE)
         self.addCleanup(connection.close)
         for first, length in ((0, len(content)), (5, 1), (7, 1 << 18), (9, (1 << 18) + 1), (1, 9)):
             wanted = {"Range": f"bytes={first}-{first + length - 1}"}
@@ -175,11 +175,11 @@ class ContentCases:
             self.assertRaises(CUT, response.read)
 
 
-class LocalTest(ContentCases, unittest.TestCase):
-    site_type = Standalone
+class LocalTest(ContentCases, Site):
+    site_type = ContentHome
 
 
-class RelayedTest(ContentCases, unittest.TestCase):
+class RelayedTest(ContentCases, Site):
     site_type = Relayed
 
     if not IS_LONG:  # LocalTest has these, and the other cases send as much through the relay.
@@ -203,13 +203,11 @@ class RelayedTest(ContentCases, unittest.TestCase):
             self.assertEqual(sha256(received + response.read()), sha256(self.samples))
 
 
-class CacheTest(unittest.TestCase):
+class CacheTest(Site):
     def test_the_cache_is_bounded_and_outlives_a_restart(self):
-        folder = scratch_folder(self.addCleanup)
-        (folder / "Noise.jpg").write_bytes(jpeg("color=gray:1600x1600,noise=alls=100"))
-        site = Standalone([folder], options=["--thumbnail-cache", "1MiB"])
-        self.addCleanup(site.close)
-        url = site.start().scanned(1).item("Noise")["thumbnailUrl"]
+        photo = put(self.work / "media/Noise.jpg", jpeg("color=gray:1600x1600,noise=alls=100"))
+        site = ContentHome.serving(self, photo.parent, options=["--thumbnail-cache", "1MiB"])
+        url = site.item("Noise")["thumbnailUrl"]
         made = [site.get(with_query(url, f"size={size}"))[2] for size in range(800, 806)]
         self.assertGreater(sum(map(len, made)), 1 << 20)
         kept = sum(path.stat().st_size for path in (site.data / "cache").iterdir())
@@ -220,38 +218,29 @@ class CacheTest(unittest.TestCase):
         self.assertGreater(len(whole), 1 << 20)
         self.assertEqual(site.get(too_large, {"Range": "bytes=-9"})[::2], (206, whole[-9:]))
 
-        site.stop()
-        site.start().scanned(1)
+        site.up().settle()
         self.assertEqual(site.get(with_query(url, "size=805"))[2], made[-1])
         self.assertFalse(site.children("hearth-prober"))
 
 
-class SleepingDiskTest(unittest.TestCase):
+class SleepingDiskTest(Site):
     """The disk is a FUSE file system inside the media folder, whose daemon is stopped."""
 
     def setUp(self):
-        self.folder, content = scratch_folder(self.addCleanup), scratch_folder(self.addCleanup)
+        self.folder, content = self.work / "media", self.work / "drive"
         write_noise(self.folder / "Awake.wav", 1)
         write_noise(content / "Asleep.wav", 1)
         self.content = (content / "Asleep.wav").read_bytes()
-        mount = self.folder / "Drive"
-        mount.mkdir()
-        self.disk = subprocess.Popen(["bindfs", "-f", "--no-allow-other", content, mount])
-        self.addCleanup(self.disk.wait)
-        self.addCleanup(self.disk.terminate)
-        wait_for("the mount", lambda: mount.is_mount() or self.disk.poll() is not None)
-        if not mount.is_mount():
-            self.skipTest("this user cannot mount FUSE file systems")
+        self.disk = mount_share(self, content, self.folder / "Drive")
 
-    def start(self, site):
-        self.addCleanup(site.close)
+    def start(self, site_type):
+        site = site_type.serving(self, self.folder)
         self.addCleanup(self.disk.send_signal, signal.SIGCONT)
-        site.start().scanned(2)
         return site, site.item("Asleep"), site.item("Awake")
 
     @long_only  # A leased file stands for a slow disk in the quick run.
     def test_a_disk_that_needs_13_s_plays_and_blocks_no_other(self):
-        site, asleep, awake = self.start(Relayed([self.folder]))
+        site, asleep, awake = self.start(Relayed)
         freeze(self.disk)
         waiting = [in_background(lambda: site.fetch(asleep)) for _ in range(12)]
         time.sleep(SPIN_UP_S)
@@ -260,15 +249,16 @@ class SleepingDiskTest(unittest.TestCase):
         self.assertEqual({sha256(result()) for result in waiting}, {sha256(self.content)})
 
     def test_a_hung_disk_does_not_hold_up_a_stop(self):
-        site, asleep, awake = self.start(Standalone([self.folder]))
+        site, asleep, awake = self.start(ContentHome)
         freeze(self.disk)
-        self.assertRaises(TimeoutError, site.request, asleep["mediaUrl"], timeout=NO_ANSWER_S)
+        site.page.timeout = NO_ANSWER_S
+        self.assertRaises(TimeoutError, site.page.send, "GET", asleep["mediaUrl"])
         self.assertEqual(len(site.fetch(awake)), awake["size"])
         site.stop()
         self.assertEqual(site.process.returncode, 0)
 
     def test_an_unplugged_drive_is_unavailable(self):
-        site, asleep, _ = self.start(Standalone([self.folder]))
+        site, asleep, _ = self.start(ContentHome)
         self.disk.terminate()
         self.disk.wait()
         status, _, body = site.get(asleep["mediaUrl"])

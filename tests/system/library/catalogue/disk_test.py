@@ -1,5 +1,6 @@
 """The library follows the disk: new files, moves, missing drives and what a walk leaves out."""
 
+import functools
 import http.client
 import json
 import os
@@ -8,21 +9,20 @@ import re
 import shutil
 import signal
 import subprocess
-import sys
-import tempfile
 import time
 import unittest
 import urllib.request
 
 from cluster import MEDIA, PROGRAM, Refused, freeze, padded_film, timed, wait_for
-from library.catalogue.content_site import Relayed, Standalone
+from harness import Site
+from library.catalogue.content_site import ContentHome, Relayed
+from library.catalogue.disks import CAN_MOUNT, enter_mount_namespace
 from releases.compat_site import HOUSEHOLDS, MEDIA_PATH, SERVERS, VersionedSite
 from suite import PATIENCE, POLL_S, long_only, sweep
 
 GOLDEN = pathlib.Path(__file__).resolve().parents[3] / "golden/folders/87576f2"
 SAMPLES = {".jpg": "Photos/2021 Été à Zürich/IMG_0001.jpg", ".mp4": "Films/Upright.mp4",
            ".ogg": "Music/Разное/Песня.ogg"}
-CAN_MOUNT = "HEARTH_OWN_MOUNTS" in os.environ
 # Without sweeps, the home must notice each change as it happens.
 NO_SWEEPS = ("--sweep-period", "0")
 
@@ -48,11 +48,8 @@ def by_path(items):
     return {paths[item["id"]][1:]: item for item in items}
 
 
-class DiskTest(unittest.TestCase):
-    maxDiff = None
-
+class DiskTest(Site):
     def setUp(self):
-        self.work = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
         self.media = self.work / "media"
         self.media.mkdir()
 
@@ -64,20 +61,18 @@ class DiskTest(unittest.TestCase):
         (self.media / old).rename(self.media / new)
 
     def start(self, *folders, options=NO_SWEEPS):
-        site_type = sweep(Standalone, Relayed)
-        self.cluster = site_type(folders or [self.media], self.work / "data", "eu", options=options)
-        self.addCleanup(self.cluster.close)
-        self.cluster.start().settle()
+        serving = sweep(ContentHome.serving, functools.partial(Relayed.serving, regions="eu"))
+        self.site = serving(self, *(folders or [self.media]), options=options)
 
     def items(self):
         try:
-            return by_path(self.cluster.items())
+            return by_path(self.site.items())
         except Refused as refusal:
             folder = re.search(r"\?parent=([^&]+)", refusal.path)
             if refusal.status not in (404, 410) or not folder:
                 raise
             # The folder may have vanished between its parent's listing and its own.
-            items = self.cluster.items()
+            items = self.site.items()
             self.assertNotIn(folder[1], [item["id"] for item in items])
             return by_path(items)
 
@@ -101,24 +96,31 @@ class DiskTest(unittest.TestCase):
         self.expect(lambda: {k: v for k, v in self.ids().items() if k in expected}, expected)
 
     def scan(self):
-        return self.cluster.api(f"homes/{self.cluster.home()['id']}/scan")
+        return self.site.read("scan")
 
     def missing(self):
         return [(pathlib.Path(each["path"]).name, each["reason"], each["items"])
                 for each in self.scan().get("missing", [])]
 
     def rescan(self):
-        counts = json.loads(self.cluster.run("library", "rescan", "--json").stdout)
+        counts = json.loads(self.site.printed("library", "rescan", "--json"))
         return counts["added"], counts["changed"], counts["removed"]
 
     def etag(self, item):
-        status, head, _ = self.cluster.request(item["mediaUrl"], method="HEAD")
+        status, head, _ = self.site.get(item["mediaUrl"], method="HEAD")
         self.assertEqual(status, 200)
         return head["etag"]
 
     def assert_unavailable(self, item):
-        status, _, body = self.cluster.request(item["mediaUrl"])
+        status, _, body = self.site.get(item["mediaUrl"])
         self.assertEqual((status, json.loads(body)["code"]), (503, "item_unavailable"))
+
+    def unpack_golden_site(self):
+        """Its media files are moved to `self.media`, where its home does not expect them."""
+        site = self.enterContext(VersionedSite(self.work, PROGRAM))
+        run("tar", "-xf", f"{GOLDEN}.tar.xz", "--no-same-owner", "-C", self.work)
+        (site.folder / "media").rename(self.media)
+        return site
 
     def test_the_walk_skips_counts_and_finds_sidecars(self):
         self.put("#recycle/a.jpg", ".@__thumb/a.jpg", "Hidden/a.jpg", "draft 1.jpg", "Film/Up.mp4",
@@ -131,8 +133,8 @@ class DiskTest(unittest.TestCase):
         self.start()
         self.assertEqual({path for path in self.ids() if "/" not in path},
                          {"...And", "Film", "café"})
-        self.cluster.fetch(self.listed("café"))
-        lists = self.cluster.pages(f"homes/{self.cluster.home()['id']}/views/playlists")
+        self.site.fetch(self.listed("café"))
+        lists = self.site.read("views/playlists")["items"]
         self.assertEqual([each["title"] for each in lists], ["Mix"])
 
         (film,) = (path for path in self.ids() if path.startswith("Film/"))
@@ -140,7 +142,7 @@ class DiskTest(unittest.TestCase):
                               (film, "Film/Up-poster.jpg")):
             self.put(picture)
             url = wait_for("art", lambda path=path: self.listed(path).get("artUrl"))
-            self.assertEqual(self.cluster.request(url)[2], (self.media / picture).read_bytes())
+            self.assertEqual(self.site.get(url)[2], (self.media / picture).read_bytes())
         for name in ("Up.en.srt", "Subs/German.srt"):
             put(self.media / "Film" / name, b"1\n00:00:00,000 --> 00:00:01,000\nHello\n")
         self.expect(lambda: [each["language"] for each in self.listed(film).get("subtitles", [])],
@@ -166,7 +168,7 @@ class DiskTest(unittest.TestCase):
         self.expect(self.missing, [("Link", "unreadable", 2)])
         (self.work / "away").rename(outside)
         self.expect_nothing_missing()
-        self.assertEqual(self.cluster.fetch(item), (outside / "c.jpg").read_bytes())
+        self.assertEqual(self.site.fetch(item), (outside / "c.jpg").read_bytes())
 
     def test_changes_are_noticed_and_counted_by_the_next_rescan(self):
         self.put("old/gone.jpg")
@@ -203,7 +205,7 @@ class DiskTest(unittest.TestCase):
     def test_a_queue_overflow_loses_nothing(self):
         self.put("a.jpg", "b.jpg")
         self.start()
-        home = self.cluster.home_pid()
+        home = self.site.home_pid()
         os.kill(home, signal.SIGSTOP)
         for i in range(int(pathlib.Path("/proc/sys/fs/inotify/max_queued_events").read_text())):
             os.utime(self.media / f"{'ab'[i % 2]}.jpg")
@@ -241,7 +243,7 @@ class DiskTest(unittest.TestCase):
         self.listed("2/Tour/f")
 
         before = self.ids()
-        self.cluster.stop()
+        self.site.stop()
         self.move("2/Tour", "2/Zoo")
         shutil.copytree(self.media / "1", self.media / "3", copy_function=shutil.copy)
         self.start(self.media / "2", self.media / "3")
@@ -253,7 +255,7 @@ class DiskTest(unittest.TestCase):
         put(self.media / "Album/All.m3u", b"CD1/a.jpg\n")
         self.start()
         before = self.ids()
-        self.cluster.stop()
+        self.site.stop()
         for name in ("Album", "Trip"):
             shutil.copytree(self.media / name, self.media / "Private" / name,
                             ignore=shutil.ignore_patterns("[bc].jpg"))
@@ -263,8 +265,7 @@ class DiskTest(unittest.TestCase):
                          {"Album", "Album/CD1", "Album/CD1/a", "Trip/a"})
 
     def test_a_blank_ignore_file_at_the_top_hides_nothing_and_a_linked_one_its_folder(self):
-        self.put("Trip/a.jpg")
-        self.put("Private/b.jpg")
+        self.put("Trip/a.jpg", "Private/b.jpg")
         put(self.media / ".hearthignore", b"")
         (self.media / "Private/.hearthignore").symlink_to(put(self.work / "rules", b"*.jpg"))
         self.start()
@@ -274,9 +275,7 @@ class DiskTest(unittest.TestCase):
                          [{"path": str(self.media / "Private"), "reason": "unreadable"}])
 
     def test_a_drive_may_be_missing_at_the_first_start_after_87576f2(self):
-        site = self.enterContext(VersionedSite(self.work, PROGRAM))
-        run("tar", "-xf", f"{GOLDEN}.tar.xz", "--no-same-owner", "-C", self.work)
-        (site.folder / "media").rename(self.media)
+        site = self.unpack_golden_site()
         with self.assertRaisesRegex(AssertionError, "no such folder"):
             site.run("home", "home", *site.places("home"), "--media", MEDIA_PATH + "-mistyped")
         site.sign()
@@ -300,7 +299,7 @@ class DiskTest(unittest.TestCase):
         self.media.rename(self.work / "away")
         self.assert_unavailable(item)
         self.expect(self.missing, [("media", "unreadable", 1)])
-        self.cluster.stop()
+        self.site.stop()
         self.media.mkdir()
         self.start()
         self.assertEqual((self.rescan(), self.missing()), ((0, 0, 0), [("media", "empty", 1)]))
@@ -310,7 +309,7 @@ class DiskTest(unittest.TestCase):
         self.assert_unavailable(item)
         (self.work / "away").rename(self.media)
         self.expect_nothing_missing()
-        self.cluster.fetch(item)
+        self.site.fetch(item)
 
     def unmount_at_end(self, point):
         self.addCleanup(subprocess.run, ["umount", "-l", point], capture_output=True, check=False)
@@ -326,7 +325,7 @@ class DiskTest(unittest.TestCase):
         run("umount", "-l", point)
         self.assert_unavailable(item)
         self.expect(self.missing, [("usb", "unmounted", 1)])
-        self.cluster.stop()
+        self.site.stop()
         self.start()
         self.assertEqual(self.missing(), [("usb", "unmounted", 1)])
         run("mount", "-t", "tmpfs", "empty", point)
@@ -336,7 +335,7 @@ class DiskTest(unittest.TestCase):
         run("mount", "--bind", drive, point)
         self.expect_nothing_missing()
         self.assertEqual(self.ids(), ids)
-        self.cluster.fetch(item)
+        self.site.fetch(item)
 
     def mount_exfat(self, device, point):
         daemon = subprocess.Popen(["mount.exfat-fuse", "-d", device, point],
@@ -375,17 +374,15 @@ class DiskTest(unittest.TestCase):
         self.rescan()
         freeze(daemon)
         self.put("b.jpg")
-        self.cluster.fetch(self.listed("media/b"))
+        self.site.fetch(self.listed("media/b"))
         self.assertEqual((self.rescan(), self.missing()),
                          ((1, 0, 0), [("usb", "not_responding", 2)]))
-        self.cluster.stop()
-        self.assertEqual(self.cluster.process.returncode, 0)
+        self.site.stop()
+        self.assertEqual(self.site.process.returncode, 0)
 
     @long_only  # compat_test upgrades a share, and lost_access_test moves its folder.
     def test_a_share_of_87576f2_follows_its_folder_but_not_its_files(self):
-        site = self.enterContext(VersionedSite(self.work, PROGRAM))
-        run("tar", "-xf", f"{GOLDEN}.tar.xz", "--no-same-owner", "-C", self.work)
-        (site.folder / "media").rename(self.media)
+        site = self.unpack_golden_site()
         site.sign()
         site.start(*SERVERS)
         site.spawn("home", "home", *site.places("home"), "--name", "Attic", "--media", self.media,
@@ -427,7 +424,5 @@ class DiskTest(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    if not CAN_MOUNT and os.geteuid() == 0 and subprocess.call(["unshare", "--mount", "true"]) == 0:
-        os.environ["HEARTH_OWN_MOUNTS"] = "1"
-        os.execvp("unshare", ["unshare", "--mount", sys.executable, *sys.argv])
+    enter_mount_namespace()
     unittest.main(verbosity=2)

@@ -2,7 +2,6 @@
 
 import datetime
 import hashlib
-import http.client
 import json
 import os
 import random
@@ -12,12 +11,11 @@ import uuid
 import zlib
 
 from access.family_site import make_song
-from cluster import wait_for
 from ffmpeg_tools import make
-from harness import USAGE
+from harness import USAGE, plain_request
 from library.catalogue.merge_site import MergeSite
 from library.films.evening_library import QUICK, Photos, put
-from suite import PATIENCE, POLL_S, sweep
+from suite import sweep
 
 LOOKALIKES = ["-\u2010\u2011\u2013\u2014\u2212", "'\u2019\u2018\u02bc\u00b4`",
               '"\u201c\u201d\u201e', ["...", "\u2026"], "!\uff01", "?\uff1f"]
@@ -165,6 +163,31 @@ class OtherProgramsTest(MergeSite):
                          [("Mix", 2)])
 
 
+class ShotChangesTest(MergeSite):
+    """What a home remembers about the shots in a folder ends when one of its files changes."""
+
+    def other_files(self, photo):
+        self.pc.rescan()
+        others = self.pc.call("GET", f"items/{photo['id']}").get("otherFileIds", [])
+        return [self.pc.call("GET", f"items/{each}")["fileName"] for each in others]
+
+    def test_a_photo_names_an_edit_only_while_that_is_beside_it(self):
+        trip = self.music / "Trip"
+        make(trip / "Bay.jpg", ["color=red:s=32x32"], "-frames 1")
+        self.pc.rescan()
+        (photo,) = self.pc.view("photos")
+        self.assertEqual(self.other_files(photo), [])
+        edit = make(trip / "Bay-edited.jpg", ["color=blue:s=32x32"], "-frames 1")
+        self.assertEqual(self.other_files(photo), [edit.name])
+        for elsewhere in (trip / "Cliff-edited.jpg", self.music / edit.name):
+            edit.rename(elsewhere)
+            self.assertEqual(self.other_files(photo), [])
+            elsewhere.rename(edit)
+            self.assertEqual(self.other_files(photo), [edit.name])
+        edit.unlink()
+        self.assertEqual(self.other_files(photo), [])
+
+
 class RefusalsTest(MergeSite):
     def test_a_mistyped_setting_is_named(self):
         for text, cause in (("[home]\nname = \u201cAttic\u201d\n", "curly quotes"),
@@ -178,10 +201,7 @@ class RefusalsTest(MergeSite):
         self.assertNotIn("curly", self.pc.run("config", "show", "home", "--file", file, code=USAGE))
 
     def answer(self, method, path, headers):
-        connection = http.client.HTTPConnection(self.pc.page.host, timeout=PATIENCE)
-        self.addCleanup(connection.close)
-        connection.request(method, path, headers=headers)
-        return json.loads(connection.getresponse().read())["detail"]
+        return json.loads(plain_request(self.pc.port, path, headers, method)[2])["detail"]
 
     def test_a_body_that_is_too_large_is_told_the_limit(self):
         self.assertIn("at most 524288 bytes", self.answer(
@@ -195,7 +215,7 @@ class RefusalsTest(MergeSite):
         put(self.music / "Maps/World.png", b"\x89PNG\r\n\x1a\n" + b"".join(map(chunk, (
             b"IHDR" + struct.pack(">IIBBBBB", side, side, 1, 0, 0, 0, 0),
             b"IDAT" + zlib.compress(bytes((side // 8 + 1) * side), 1), b"IEND"))))
-        (photo,) = wait_for("the picture", lambda: self.pc.view("photos"), pause=POLL_S)
+        (photo,) = self.pc.rescan().view("photos")
         path = photo["thumbnailUrl"].removeprefix(f"http://{self.pc.page.host}")
         self.assertIn("at most 268 million", self.answer("GET", path, {}))
 

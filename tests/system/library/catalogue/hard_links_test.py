@@ -4,16 +4,15 @@ import os
 import random
 import shutil
 import subprocess
-import sys
 import unittest
 
 from cluster import wait_for
+from library.catalogue.disks import CAN_MOUNT, enter_mount_namespace, mount_share
 from library.catalogue.merge_site import FILED, SEEDED, MergeSite
 from library.films.evening_library import Photos, put
 from library.personal.works_site import name_of
 from suite import POLL_S, sweep
 
-CAN_MOUNT = "HEARTH_OWN_MOUNTS" in os.environ
 DOWNLOADED, SORTED = "Downloads/Ann-Shore-2020/{}.flac", "Ripped/Ann/Shore/{}.flac"
 
 
@@ -25,7 +24,7 @@ class EpisodesTest(MergeSite):
     def file_them(self, *numbers):
         for number in numbers:
             self.hard_link(SEEDED.format(number), FILED.format(number))
-        self.pc.rescan()
+        self.pc.rescan(tiles=False)
         return self.item(FILED.format(numbers[0]))
 
     def test_a_new_link_is_one_episode_under_its_best_name_without_a_rescan(self):
@@ -117,7 +116,7 @@ class OtherFilesTest(MergeSite):
         self.assert_gives(link, DOWNLOADED.format(1), DOWNLOADED.format(2))
         self.mark(best, "plays")
         shutil.rmtree(self.music / "Downloads")
-        self.pc.rescan()
+        self.pc.rescan(tiles=False)
         self.assertEqual([each.get("playCount") for each in self.songs()], [2, None])
         self.assert_gives(link, SORTED.format(1), SORTED.format(2))
 
@@ -139,9 +138,8 @@ class OtherFilesTest(MergeSite):
     def test_a_share_merges_only_what_agrees_in_links_size_and_content(self):
         """The share has two disks, whose inode numbers are the same."""
         server, point = self.work / "server", self.work / "share"
-        for folder in (server / "1", server / "2", point):
-            folder.mkdir(parents=True)
         for disk in (server / "1", server / "2"):
+            disk.mkdir(parents=True)
             subprocess.run(["mount", "-t", "tmpfs", "disk", disk], check=True)
             self.addCleanup(subprocess.call, ["umount", "-l", disk])
         jpeg = Photos(self.work).jpeg
@@ -156,10 +154,7 @@ class OtherFilesTest(MergeSite):
                 for more in range(1, case[2 * disk - 1]):
                     os.link(server / f"{disk}/{name} {disk}.jpg",
                             server / f"{disk}/{name} {disk}{'z' * more}.jpg")
-        daemon = subprocess.Popen(["bindfs", "-f", "--no-allow-other", server, point])
-        self.addCleanup(daemon.wait)
-        self.addCleanup(daemon.terminate)
-        wait_for("the mount", point.is_mount)
+        mount_share(self, server, point)
         self.assertEqual(*((point / f"{n}/copies {n}.jpg").stat().st_ino for n in (1, 2)))
         self.pc.up("--media", point).settle()
         self.assertEqual(self.names("photos"),
@@ -192,7 +187,5 @@ class OtherFilesTest(MergeSite):
 
 
 if __name__ == "__main__":
-    if not CAN_MOUNT and os.geteuid() == 0 and subprocess.call(["unshare", "--mount", "true"]) == 0:
-        os.environ["HEARTH_OWN_MOUNTS"] = "1"
-        os.execvp("unshare", ["unshare", "--mount", sys.executable, *sys.argv])
+    enter_mount_namespace()
     unittest.main()

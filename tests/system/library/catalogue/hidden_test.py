@@ -1,12 +1,9 @@
 """What the program that made a folder hides stays hidden, and what only looks like it stays."""
 
-import ctypes
 import json
-import os
-import select
 import unittest
 
-from cluster import wait_for
+from library.catalogue.disks import Opened
 from library.catalogue.hidden_site import APPLE, TAKEOUT, HiddenSite, apple_database
 from library.catalogue.media_bytes import tiff, with_app1
 from library.films.evening_library import XMP, put
@@ -109,16 +106,11 @@ class ProgramsTest(HiddenSite):
         self.assertIn("posterUrl", reeds)
 
         # The verdicts are stored, so the next start opens none of these files.
-        libc, in_open = ctypes.CDLL(None), 0x20
-        watch = libc.inotify_init()
-        self.addCleanup(os.close, watch)
-        for _, hidden, _ in PROGRAMS.values():
-            for path in hidden:
-                watched = libc.inotify_add_watch(watch, bytes(self.music / path), in_open)
-                self.assertGreater(watched, 0)
+        opened = Opened(self, *(self.music / path for _, hidden, _ in PROGRAMS.values()
+                                for path in hidden))
         self.pc.up("--standalone", "--media", self.music).settle()
         self.assertEqual((self.listed(), self.reasons()), (expected, reasons))
-        self.assertEqual(select.select([watch], [], [], 0)[0], [])
+        self.assertEqual(opened.names(), [])
 
     def test_marks_and_entries_return_when_the_marker_goes(self) -> None:
         markers = {"A/.ignore": "", "B/.ndignore": "", "C/.nomedia": "",
@@ -138,8 +130,9 @@ class ProgramsTest(HiddenSite):
         self.pc.up("--standalone", "--media", self.music).settle()
         for path in markers:
             (self.music / path).unlink()
-        wait_for("the watcher", lambda: self.listed() == set(paths), pause=0.3)
-        entries = self.pc.call("GET", f"items?parent={playlist}")["items"]
+        self.pc.settle()  # Only the watcher starts this scan.
+        self.assertEqual(self.listed(), set(paths))
+        entries = self.children(playlist)
         self.assertEqual([(each["id"], each["rating"]) for each in entries],
                          [(each["id"], 4) for each in items])
         self.assertEqual(entries[0]["positionMs"], 1500)
@@ -172,7 +165,7 @@ class ProgramsTest(HiddenSite):
             put(self.music / "Lists" / name, f"{self.music}/Shore/1.flac\n")
         put(self.music / "Lists/.ndignore", "Secret*\nOld/\n")
         self.pc.rescan()
-        self.assertEqual([each["title"] for each in self.pc.view("playlists")], ["Mix"])
+        self.assertEqual(self.titles("playlists"), ["Mix"])
 
     def test_an_edit_and_its_original_are_one_shot_in_each_language(self) -> None:
         edits = ["-編集済み", "-editat", "-SMILE", "-MIX", "-modifié", "-modifie\u0301",
@@ -212,8 +205,7 @@ class PhotoTextsTest(HiddenSite):
         self.assertEqual([each.get("tags", {}).get("caption") for each in photos],
                          ["Grandma at the beach", "Tom & Zoë", None, "Low tide", "Ann's"])
         for originals in (True, False):
-            wish = {"item": photos[0]["id"], "originals": originals}
-            link = self.pc.call("POST", "links", wish, 201)
+            link = self.link(photos[0]["id"], originals=originals)
             given = self.pc.at_public(f"/api/v1/shared/{name_of(link['url'])}")[2]
             self.assertEqual((b"IMG_0" in given, b"Grandma" in given), (True, originals))
 
@@ -228,9 +220,43 @@ class PhotoTextsTest(HiddenSite):
                                    (other, False)):
             file.write_bytes(photo)
             self.pc.rescan()
-            entries = self.pc.call("GET", f"items?parent={album}")["items"]
+            entries = self.children(album)
             present = [each["id"] for each in entries if not each.get("missing")]
             self.assertEqual(present == [self.item("Beach/IMG_1.jpg")["id"]], is_in_album, entries)
+
+
+class HomeFolderTest(HiddenSite):
+    """A home folder is a media folder. What its desktop hides is not offered."""
+
+    def photo_names(self) -> list[str]:
+        return [each["fileName"] for each in self.pc.view("photos")]
+
+    def test_wastebaskets_and_the_folders_of_programs_are_skipped(self) -> None:
+        shown = ["Pictures/Bay.jpg", "Pictures/Trash/Litter.jpg"]
+        hidden = [".local/share/Trash/files/Deleted.jpg", ".cache/mail/Attachment.jpg",
+                  ".var/app/chat/Sticker.jpg", ".face.jpg", "Pictures/.best/Reef.jpg",
+                  "Disk/.Trash-1000/files/Binned.jpg", "Disk/.Trash/1000/files/Shared.jpg",
+                  "Data/Trash/files/Elsewhere.jpg"]
+        paths = [f"ann/{path}" for path in shown + hidden]
+        self.create(*paths)
+        for folder in (self.music / "ann", self.music):
+            self.pc.up("--standalone", "--media", folder).settle()
+            self.assertEqual(set(map(name_of, paths)) & set(self.photo_names()),
+                             set(map(name_of, shown)))
+
+    def test_a_folder_that_is_chosen_by_name_is_read_and_has_its_marks_again(self) -> None:
+        self.create("Bay.jpg", "secret/Ring.jpg")
+        self.pc.rescan()
+        ring = self.item("secret/Ring.jpg")
+        album = self.playlist(ring)
+        self.mark(ring["id"], "rating", {"rating": 4})
+        self.move("secret", ".secret")
+        self.assertEqual(self.photo_names(), ["Bay.jpg"])
+        self.pc.up("--standalone", "--media", self.music, "--media", self.music / ".secret")
+        photos = {each["fileName"]: each for each in self.pc.settle().rescan().view("photos")}
+        self.assertEqual(photos["Ring.jpg"].get("rating"), 4)
+        (entry,) = self.children(album)
+        self.assertEqual((entry["fileName"], entry.get("missing")), ("Ring.jpg", None))
 
 
 if __name__ == "__main__":

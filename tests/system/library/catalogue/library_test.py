@@ -1,42 +1,14 @@
 """The library through the gateway is the library on the disk."""
 
-import ctypes
 import json
 import os
 import pathlib
 import shutil
-import struct
 import unittest
 
 from cluster import Cluster, ClusterTest, media_files, sha256, wait_for
+from library.catalogue.disks import Opened
 from suite import long_only, sweep
-
-IN_OPEN = 0x20
-IN_ISDIR = 0x40000000
-
-
-class Opened:
-    """Which files are opened below a folder, by inotify."""
-
-    def __init__(self, folder):
-        self.libc = ctypes.CDLL(None, use_errno=True)
-        self.fd = self.libc.inotify_init1(os.O_NONBLOCK | os.O_CLOEXEC)
-        for path in [folder, *(p for p in pathlib.Path(folder).rglob("*") if p.is_dir())]:
-            self.libc.inotify_add_watch(self.fd, os.fsencode(path), IN_OPEN)
-
-    def names(self):
-        found = []
-        while True:
-            try:
-                events = os.read(self.fd, 1 << 16)
-            except BlockingIOError:
-                return found
-            while events:
-                _, mask, _, length = struct.unpack_from("iIII", events)
-                name = events[16:16 + length].rstrip(b"\0")
-                events = events[16 + length:]
-                if name and not mask & IN_ISDIR:
-                    found.append(name)
 
 
 class LibraryTest(ClusterTest):
@@ -200,7 +172,7 @@ class RestartTest(ClusterTest):
         ids = sorted(item["id"] for item in self.cluster.items())
         self.cluster.stop()
         self.assertEqual(self.cluster.process.returncode, 0)
-        opened = Opened(self.folder)
+        opened = Opened(self, self.folder)
         again = Cluster([self.folder], data=self.cluster.data)
         try:
             again.start().scanned(len(ids) // 2)

@@ -2,38 +2,33 @@
 
 import http.server
 import json
-import pathlib
-import tempfile
 import threading
 import unittest
 
-from harness import plain_request
+from harness import Site, plain_request
 from outputs.dlna_site import write_track
-from tv_apps.tv_site import TvHome
 
 SONGS = 1500
 FIRST_PAGE = 100
 
 
-class LongFolderTest(unittest.TestCase):
+class LongFolderTest(Site):
     items_read = 0
 
     @classmethod
     def setUpClass(cls):
-        cls.home = TvHome(pathlib.Path(cls.enterClassContext(tempfile.TemporaryDirectory())))
-        cls.addClassCleanup(cls.home.pc.stop)
+        media = cls.work / "media"
         for number in range(SONGS):
-            write_track(cls.home.media / f"Long/take{number:04}.mp3", TIT2=f"Song {number:04}")
+            write_track(media / f"Long/take{number:04}.mp3", TIT2=f"Song {number:04}")
         for name in ("Long/Below/take1400.mp3", "Long/twin a.mp3", "Long/twin b.mp3"):
-            write_track(cls.home.media / name, TIT2="Twin", TALB=name)
-        cls.home.start()
+            write_track(media / name, TIT2="Twin", TALB=name)
+        cls.pc = cls.home("pc").up("--standalone", "--media", media).settle()
 
         class CountingProxy(http.server.BaseHTTPRequestHandler):
             def do_GET(self):
                 sent = self.rfile.read(int(self.headers.get("Content-Length", 0)))
                 headers = {name: value for name, value in self.headers.items() if name != "Host"}
-                status, _, body = plain_request(cls.home.port, self.path, headers, self.command,
-                                                sent)
+                status, _, body = plain_request(cls.pc.port, self.path, headers, self.command, sent)
                 cls.items_read += len(json.loads(body).get("items", []))
                 self.send_response_only(status)
                 self.send_header("Content-Type", "application/json")
@@ -51,9 +46,9 @@ class LongFolderTest(unittest.TestCase):
 
     def link(self, path):
         type(self).items_read = 0
-        return self.home.pc.attempt("link", "create", path, "--json", "--to",
-                                    f"http://127.0.0.1:{self.proxy.server_port}",
-                                    "--token-file", self.home.pc.data / "token")
+        return self.pc.attempt("link", "create", path, "--json", "--to",
+                               f"http://127.0.0.1:{self.proxy.server_port}",
+                               "--token-file", self.pc.data / "token")
 
     def test_a_file_is_found_by_its_name_or_title_in_any_case(self):
         for path in ("Long/take1400.mp3", "long/TAKE1400.MP3", "Long/Song 1400"):

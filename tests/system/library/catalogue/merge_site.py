@@ -1,8 +1,6 @@
 """What the tests of hard links and of look-alike punctuation share."""
 
-import json
 import os
-import urllib.parse
 
 from access.family_site import make_song
 from library.personal.works_site import WorksSite, name_of
@@ -28,34 +26,3 @@ class MergeSite(WorksSite):
 
     def names(self, view: str) -> list[str]:
         return sorted(each["fileName"] for each in self.pc.view(view))
-
-    def children(self, parent: str) -> list[dict]:
-        return self.pc.call("GET", f"items?parent={parent}")["items"]
-
-    def mark(self, item: str, what: str, body: dict | None = None) -> None:
-        self.pc.call("POST" if what == "plays" else "PUT", f"items/{item}/{what}", body)
-
-    def link(self, item: str) -> dict:
-        return self.pc.call("POST", "links", {"item": item}, 201)
-
-    def assert_gives(self, link: dict, *paths: str) -> None:
-        """The link lists these files and serves them, and no others of the library."""
-        secret = name_of(link["url"])
-
-        def ask(path: str) -> dict:
-            return json.loads(self.pc.at_public(f"/api/v1/shared/{secret}{path}")[2])
-
-        items = [each for each in [ask("").get("item")] if each]
-        for item in items:
-            if item["kind"] == "container":
-                items += ask(f"/items?parent={item['id']}")["items"]
-        self.assertCountEqual([each["id"] for each in items if "mediaUrl" in each],
-                              [self.item(path)["id"] for path in paths])
-        served = []
-        for file in self.music.glob("*/**/*.*"):
-            if file.is_file() and file.suffix != ".m3u":
-                path = str(file.relative_to(self.music))
-                steps = urllib.parse.urlsplit(self.item(path)["mediaUrl"]).path.split("/")
-                steps[2] = secret
-                served += [path] if self.pc.at_public("/".join(steps))[0] == 200 else []
-        self.assertCountEqual(served, paths)

@@ -1,70 +1,31 @@
 """A file that only moved is not read again, and a start uses the saved index if it is right."""
 
-import ctypes
 import os
 import shutil
-import struct
 import unittest
 
 from cluster import MEDIA
-from library.catalogue.content_site import Standalone, ffmpeg, scratch_folder
+from ffmpeg_tools import make
+from harness import Site
+from library.catalogue.content_site import ContentHome
+from library.catalogue.disks import Opened
 
-IN_OPEN, IN_ISDIR = 0x20, 0x40000000
 DESCRIBING = ("kind title artist album track durationMs takenAt size tags audiobook "
               "genre year").split()
 
 
-class OpenedFiles:
-    """Sees which files in some folders are opened, wherever the folders are moved."""
-
-    def __init__(self, top):
-        libc = ctypes.CDLL(None)
-        self.fd = libc.inotify_init1(os.O_NONBLOCK)
-        for folder, _, _ in os.walk(top):
-            assert libc.inotify_add_watch(self.fd, os.fsencode(folder), IN_OPEN) >= 0
-
-    def close(self):
-        try:
-            events = os.read(self.fd, 1 << 20)
-        except BlockingIOError:
-            events = b""
-        os.close(self.fd)
-        names = set()
-        while events:
-            _, mask, _, size = struct.unpack_from("iIII", events)
-            if not mask & IN_ISDIR:
-                names.add(events[16:16 + size].rstrip(b"\0").decode())
-            events = events[16 + size:]
-        return names
-
-
-class MovesTest(unittest.TestCase):
-    maxDiff = None
-
-    @classmethod
-    def setUpClass(cls):
-        cls.samples = scratch_folder(cls.addClassCleanup)
-        album = cls.samples / "Music/Ann/Shore"
-        album.mkdir(parents=True)
-        for name, tags in (("01 Anchor", ["title=Anchor", "artist=Ann", "album=Shore"]),
-                           ("Untagged", [])):
-            options = [word for tag in tags for word in ("-metadata", tag)]
-            ffmpeg("-f", "lavfi", "-i", "sine=d=0.2", *options, album / f"{name}.flac")
+class MovesTest(Site):
+    def setUp(self):
+        self.media = self.work / "media"
+        album = self.media / "Music/Ann/Shore"
+        make(album / "01 Anchor.flac", ["sine=d=0.2"],
+             "-metadata title=Anchor -metadata artist=Ann -metadata album=Shore")
+        make(album / "Untagged.flac", ["sine=d=0.2"])
         (album / "01 Anchor.lrc").write_text("[00:00.10]Hold\n")
         shutil.copy(MEDIA / "Photos/2021 Été à Zürich/IMG_0001.jpg", album / "cover.jpg")
-        (cls.samples / "Photos/Trip").mkdir(parents=True)
-        ffmpeg("-f", "lavfi", "-i", "color=red:32x32", "-frames:v", "1",
-               cls.samples / "Photos/Trip/red.png")
-
-    def setUp(self):
-        self.media = scratch_folder(self.addCleanup) / "media"
-        shutil.copytree(self.samples, self.media)
-        self.site = self.new_home()
-
-    def new_home(self):
-        site = Standalone([self.media])
-        self.addCleanup(site.close)
-        return site.start().scanned(4)
+        make(self.media / "Photos/Trip/red.png", ["color=red:32x32"], "-frames:v 1")
+        self.site = ContentHome.serving(self, self.media)
+        self.assertGreaterEqual(len(self.ids()), 4)
 
     def move(self, old, new):
         (self.media / new).parent.mkdir(parents=True, exist_ok=True)
@@ -78,26 +39,29 @@ class MovesTest(unittest.TestCase):
             return sorted(str([*map(item.get, DESCRIBING), "artUrl" in item, "lyricsUrl" in item])
                           for item in site.items())
 
-        self.assertEqual(described(self.site), described(self.new_home()))
+        new = ContentHome.serving(self, self.media, name="new")
+        self.assertEqual(described(self.site), described(new))
+        new.stop()
+        shutil.rmtree(new.data)
 
     def test_files_that_only_moved_are_not_opened(self):
-        before, opened = self.ids(), OpenedFiles(self.media)
+        before, opened = self.ids(), Opened(self, self.media)
         self.move("Music/Ann/Shore/01 Anchor.flac", "Music/Ann/Shore/1.flac")
         self.move("Music/Ann/Shore/01 Anchor.lrc", "Music/Ann/Shore/1.lrc")
         self.site.rescan()
         self.move("Music", "Records")
         self.move("Photos/Trip", "Photos/Journey")
         self.site.rescan()
-        self.assertEqual(opened.close(), set())
+        self.assertEqual(opened.names(), [])
         self.assertEqual(self.ids(), before)
         self.expect_what_a_first_scan_gives()
 
     def test_a_folder_that_moved_while_the_home_was_off_is_not_read(self):
-        before, opened = self.ids(), OpenedFiles(self.media)
+        before, opened = self.ids(), Opened(self, self.media)
         self.site.stop()
         self.move("Music", "Records")
-        self.site.start().scanned(4)
-        self.assertEqual(opened.close(), set())
+        self.site.up().settle()
+        self.assertEqual(opened.names(), [])
         self.assertEqual(self.ids(), before)
 
     def test_what_follows_from_a_place_follows_a_move(self):
@@ -129,17 +93,17 @@ class MovesTest(unittest.TestCase):
         self.site.stop()
         index = self.site.data / "cache/index"
         saved = index.read_bytes()
-        self.site.start().scanned(4)
+        self.site.up().settle()
         self.move("Music", "Records")
         self.site.rescan()
         items = without_urls(self.site.items())
         self.site.process.kill()
         self.site.process.wait()
-        self.assertEqual(without_urls(self.site.start().scanned(4).items()), items)
+        self.assertEqual(without_urls(self.site.up().settle().items()), items)
         self.assertEqual(index.read_bytes(), saved)
         self.site.stop()
         index.write_bytes(index.read_bytes().replace(b"Anchor", b"Damage"))
-        self.assertEqual(without_urls(self.site.start().scanned(4).items()), items)
+        self.assertEqual(without_urls(self.site.up().settle().items()), items)
         self.assertNotIn(b"Damage", index.read_bytes())
 
 

@@ -8,6 +8,7 @@ import unittest
 from access.family_site import make_song
 from cluster import MEDIA, wait_for
 from home.backup_site import HomeTest
+from suite import POLL_S
 
 
 class OverlapTest(HomeTest):
@@ -20,35 +21,36 @@ class OverlapTest(HomeTest):
         self.link = self.work / "Link"
         self.link.symlink_to(self.kids)
 
-    def serve(self, *folders, flags=("--standalone",)):
+    def start(self, *folders, flags=("--standalone",)):
+        """Returns the titles of the tracks."""
         self.pc.up(*flags, *(word for each in folders for word in ("--media", each))).settle()
         return sorted(track["title"] for track in self.pc.view("tracks"))
 
     def test_any_order_and_name_gives_each_file_once_under_its_old_id(self):
-        self.serve(self.kids)
+        self.start(self.kids)
         rhyme, = self.pc.view("tracks")
         for folders in ((self.kids, self.media), (self.media, self.link, self.kids / "Rhymes"),
                         (self.link, self.kids, self.work / "Link/../Media")):
             with self.subTest(folders=folders):
-                self.assertEqual(self.serve(*folders), ["Diary", "Rhyme"])
+                self.assertEqual(self.start(*folders), ["Diary", "Rhyme"])
                 self.assertIn(rhyme["id"], [track["id"] for track in self.pc.view("tracks")])
 
     def test_a_folder_that_the_outer_one_hides_is_served_by_itself(self):
         hidden = self.kids.rename(self.media / ".kids")
-        self.assertEqual(self.serve(self.media, hidden), ["Diary", "Rhyme"])
+        self.assertEqual(self.start(self.media, hidden), ["Diary", "Rhyme"])
         hidden.rename(self.kids)
         (self.media / ".hearthignore").write_text("Kids\n")
-        self.assertEqual(self.serve(self.media, self.kids), ["Diary", "Rhyme"])
+        self.assertEqual(self.start(self.media, self.kids), ["Diary", "Rhyme"])
         (self.media / ".hearthignore").unlink()
         (self.kids / ".ndignore").touch()
-        self.assertEqual(self.serve(self.media, self.kids), ["Diary", "Rhyme"])
+        self.assertEqual(self.start(self.media, self.kids), ["Diary", "Rhyme"])
 
     def list_twice(self, flags):
         """A `.nomedia` keeps the two folders apart, as all were in the previous release."""
         today = self.pc.program
         self.pc.program = os.environ.get("HEARTH_OLD_PROGRAM", today)
         (self.kids / ".nomedia").touch()
-        self.assertEqual(self.serve(self.media, self.kids, flags=flags),
+        self.assertEqual(self.start(self.media, self.kids, flags=flags),
                          ["Diary", "Rhyme", "Rhyme"])
         (self.kids / ".nomedia").unlink()
         self.pc.program = today
@@ -92,7 +94,7 @@ class OverlapTest(HomeTest):
         mia = head["set-cookie"].split(";")[0].split("=")[1]
 
         for _ in range(2):  # The second start has only what was stored.
-            self.assertEqual(self.serve(self.media, self.kids, flags=flags), ["Diary", "Rhyme"])
+            self.assertEqual(self.start(self.media, self.kids, flags=flags), ["Diary", "Rhyme"])
             self.assertEqual(pc.personal(),
                              {"Both": ["Rhyme"] * 2, "favourites": ["Upright", "Rhyme"]})
             self.assertGreaterEqual(pc.call("GET", f"items/{outer}")["playCount"], 2)
@@ -103,17 +105,18 @@ class OverlapTest(HomeTest):
             self.assertEqual(pc.call("GET", "persons")["persons"][0]["folders"],
                              [self.walk("Kids")])
             listed = wait_for("the share",
-                              lambda: ben.attempt("library", "ls", "--recursive").stdout)
+                              lambda: ben.attempt("library", "ls", "--recursive").stdout,
+                              pause=POLL_S)
             self.assertEqual(("Rhyme" in listed, "Diary" in listed), (True, False))
 
     def test_a_symlink_that_leads_elsewhere_now_gives_nobody_its_new_target(self):
-        self.serve(self.music, self.link)
+        self.start(self.music, self.link)
         self.pc.call("POST", "persons", {"name": "Mia", "folders": [self.walk("Link")]}, 201)
         folder = self.pc.call("POST", "links", {"item": self.walk("Link")}, 201)["url"]
         self.pc.stop()
         self.link.unlink()
         self.link.symlink_to(self.music)
-        self.assertNotIn("Rhyme", self.serve(self.music, self.link))
+        self.assertNotIn("Rhyme", self.start(self.music, self.link))
         self.assertEqual(self.pc.at_public(f"/api/v1/shared/{folder.split('/')[-1]}/items")[0], 410)
         self.assertTrue(self.pc.call("GET", "persons")["persons"][0]["lostFolders"])
 

@@ -7,6 +7,7 @@ import socket
 import struct
 import subprocess
 
+from harness import Site
 from suite import PATIENCE
 
 DESCRIBE, ART, JPEG, WEBVTT, SRT = range(1, 6)
@@ -65,3 +66,19 @@ class Prober:
 
     def describe(self, path):
         return decode(self.ask(DESCRIBE, path))
+
+
+class ProberSite(Site):
+    """The cases of a class share a prober. Each has its files in `work`."""
+
+    @classmethod
+    def setUpClass(cls):
+        cls.prober = Prober()
+        cls.addClassCleanup(cls.prober.close)
+
+    def put(self, name, data):
+        (self.work / name).write_bytes(data)
+        return name
+
+    def ask(self, task, name, **parameters):
+        return self.prober.ask(task, self.work / name, **parameters)

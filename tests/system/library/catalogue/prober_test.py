@@ -4,12 +4,13 @@ import datetime
 import pathlib
 import struct
 import subprocess
-import tempfile
 import unittest
 import zlib
 
+from ffmpeg_tools import make
+from library.catalogue.heif_bytes import HEVC, colour_of, heif_from, red_photo
 from library.catalogue.media_bytes import ape_tag, box, heic_from, id3v2, mp4_with, tiff, with_app1
-from library.catalogue.prober_client import ART, JPEG, SRT, WEBVTT, Prober
+from library.catalogue.prober_client import ART, JPEG, PREVIEW, SRT, WEBVTT, ProberSite
 from suite import long_only, sweep
 
 AUDIO, VIDEO, IMAGE = 1, 2, 3
@@ -39,18 +40,10 @@ def webp_with(webp, exif):
     return riff_chunk(b"RIFF", b"WEBP" + head + webp[12:] + riff_chunk(b"EXIF", exif))
 
 
-class ProberTest(unittest.TestCase):
-    @classmethod
-    def setUpClass(cls):
-        cls.prober = Prober()
-        cls.addClassCleanup(cls.prober.close)
-
-    def setUp(self):
-        self.folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
-
+class ProberTest(ProberSite):
     def ffmpeg(self, words, data=b""):
         return subprocess.run(["ffmpeg", "-v", "error", "-y", *words.split()], input=data,
-                              cwd=self.folder, check=True, stdout=subprocess.PIPE).stdout
+                              cwd=self.work, check=True, stdout=subprocess.PIPE).stdout
 
     def make(self, source, *outputs):
         """Each output is options and a file name. Returns the names."""
@@ -58,18 +51,11 @@ class ProberTest(unittest.TestCase):
         return [output.split()[-1] for output in outputs]
 
     def get(self, name):
-        return (self.folder / name).read_bytes()
-
-    def put(self, name, data):
-        (self.folder / name).write_bytes(data)
-        return name
-
-    def ask(self, task, name, **parameters):
-        return self.prober.ask(task, self.folder / name, **parameters)
+        return (self.work / name).read_bytes()
 
     def expect(self, name, ms=None, readable=True, **fields):
         with self.subTest(name):
-            answer = self.prober.describe(self.folder / name)
+            answer = self.prober.describe(self.work / name)
             self.assertEqual(answer["readable"], readable)
             self.assertEqual({key: answer[key] for key in fields}, fields)
             if ms:
@@ -322,10 +308,10 @@ class ProberTest(unittest.TestCase):
 
     def test_names_the_camera_of_photos_and_clips(self):
         jpeg = self.get(self.make(FLAG, "a.jpg")[0])
-        for make, model, camera in [(b"NIKON CORPORATION", b"NIKON D750", "NIKON D750"),
-                                    (b"Apple", b"iPhone 13", "Apple iPhone 13"),
-                                    (b"      ", b"Pixel 7", "Pixel 7")]:
-            exif = b"Exif\0\0" + tiff({271: make, 272: model})
+        for maker, model, camera in [(b"NIKON CORPORATION", b"NIKON D750", "NIKON D750"),
+                                     (b"Apple", b"iPhone 13", "Apple iPhone 13"),
+                                     (b"      ", b"Pixel 7", "Pixel 7")]:
+            exif = b"Exif\0\0" + tiff({271: maker, 272: model})
             self.expect(self.put("b.jpg", with_app1(jpeg, exif)), camera=camera)
         self.make(FLAG, "-movflags use_metadata_tags -metadata com.apple.quicktime.make=Apple "
                   "-metadata com.apple.quicktime.model=iPhone a.mov")
@@ -420,6 +406,52 @@ class ProberTest(unittest.TestCase):
                  .replace(b"\x53\x6e\x8812345678", b"\x63\xa2\x86WEBVTT"))
         self.expect(name, subtitles=[("", "", 1)])
         self.assertEqual(self.ask(SRT, name, stream=1).decode(), CUE.format("Salt & pepper"))
+
+
+class HeifTest(ProberSite):
+    """The preview in a HEIF photo is used only on request, and only if it can stand for it."""
+
+    def frame(self, size):
+        return make(self.work / f"{size}.mp4", [f"color=s={size}:r=1:d=1"], HEVC).read_bytes()
+
+    def thumbnail(self, photo, task=JPEG, side=48):
+        return self.ask(task, self.put("a.HIF", photo), box=(side, side))
+
+    def test_a_preview_that_just_fills_the_box_is_used(self):
+        shapes = {(192, 128): (96, 64), (128, 192): (64, 96), (200, 130): (96, 62)}
+        for size, preview in shapes.items():
+            photo = red_photo(self.work, size, preview)
+            self.assertEqual(colour_of(self.thumbnail(photo, PREVIEW, 96)), "blue", size)
+
+    def test_the_whole_picture_is_decoded_unless_the_preview_is_asked_for(self):
+        photo = red_photo(self.work, (192, 128), (96, 64))
+        self.assertEqual(colour_of(self.thumbnail(photo)), "red")
+
+    def test_a_preview_that_is_missing_small_or_of_another_shape_gives_nothing(self):
+        for preview, side in ((None, 48), ((96, 64), 97), ((96, 66), 48), ((64, 96), 48)):
+            photo = red_photo(self.work, (192, 128), preview)
+            self.assertEqual(self.thumbnail(photo, PREVIEW, side), b"", preview)
+
+    def test_the_exif_thumbnail_of_a_jpeg_is_never_used(self):
+        red, blue = (
+            make(self.work / f"{name}.jpg", [f"color={name}:s={size}"], "-frames 1").read_bytes()
+            for name, size in (("red", "192x128"), ("blue", "96x64"))
+        )
+        second = struct.pack("<HHHIIHHIII", 2, 0x201, 4, 1, 44, 0x202, 4, 1, len(blue), 0)
+        exif = b"Exif\0\0II*\0" + struct.pack("<IHI", 8, 0, 14) + second + blue
+        photo = red[:2] + struct.pack(">HH", 0xFFE1, len(exif) + 2) + exif + red[2:]
+        self.assertEqual(self.thumbnail(photo, PREVIEW), b"")
+        self.assertEqual(colour_of(self.thumbnail(photo)), "red")
+
+    def test_a_preview_of_another_size_than_it_states_is_passed_over(self):
+        frames = [(self.frame("192x128"), (192, 128)), (self.frame("96x64"), (99, 66))]
+        self.assertEqual(self.thumbnail(heif_from(frames), PREVIEW), b"")
+        (self.work / "a.jpg").write_bytes(self.thumbnail(heif_from(frames)))
+        small = self.prober.describe(self.work / "a.jpg")
+        self.assertEqual((small.get("width"), small.get("height")), (48, 32))
+
+    def test_a_photo_that_is_cut_off_gets_none(self):
+        self.assertEqual(self.thumbnail(heif_from([(self.frame("192x128"), (192, 128))])[:-9]), b"")
 
 
 if __name__ == "__main__":

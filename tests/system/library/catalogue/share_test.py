@@ -1,7 +1,6 @@
 """A share that hangs, returns and fills slowly costs only its own files. It is a FUSE file system,
 and its daemon is stopped. `HEARTH_SEED` and `HEARTH_ROUNDS` choose the runs of the seeded test."""
 
-import contextlib
 import functools
 import http.client
 import json
@@ -18,9 +17,11 @@ import urllib.parse
 
 from access.model_media import wav
 from cluster import freeze, in_background, timed, wait_for
+from harness import plain_request
+from library.catalogue.disks import mount_share
 from library.films.evening_library import put
 from library.personal.works_site import WorksSite, name_of
-from suite import PATIENCE, POLL_S, long_only, sweep
+from suite import POLL_S, long_only, sweep
 
 SPIN_UP_S = sweep(7, 13)  # How long a sleeping disk stays silent.
 COPY_PAUSE_S = 1  # Between two pieces of a slow copy.
@@ -36,18 +37,7 @@ class ShareSite(WorksSite):
         self.songs = {}
         for path in (self.server / "Old/a.wav", self.server / "Old/b.wav", self.music / "c.wav"):
             self.put_song(path)
-        self.point.mkdir()
-        self.mount()
-
-    def mount(self):
-        self.daemon = subprocess.Popen(
-            ["bindfs", "-f", "--no-allow-other", self.server, self.point])
-        self.addCleanup(self.daemon.wait)
-        self.addCleanup(self.daemon.terminate)
-        self.addCleanup(self.daemon.send_signal, signal.SIGCONT)
-        wait_for("the mount", lambda: self.point.is_mount() or self.daemon.poll() is not None)
-        if not self.point.is_mount():
-            self.skipTest("this user cannot mount FUSE file systems")
+        self.daemon = mount_share(self, self.server, self.point)
 
     def start(self, *flags, hangs=False):
         self.pc.up("--standalone", "--sweep-period", "2s", *(flags or ["--media", self.music]))
@@ -61,16 +51,10 @@ class ShareSite(WorksSite):
         return {each["fileName"]: each for each in self.pc.view("tracks")
                 if each["fileName"] in self.songs}
 
-    def connect(self):
-        return contextlib.closing(http.client.HTTPConnection(self.pc.page.host, timeout=PATIENCE))
-
-    def play(self, track, connection=None):
+    def play(self, track):
         """The status, and the song or the problem."""
-        with self.connect() as own:
-            (connection or own).request("GET", urllib.parse.urlsplit(track["mediaUrl"]).path)
-            answer = (connection or own).getresponse()
-            body = answer.read()
-        return answer.status, body if answer.status == 200 else json.loads(body)
+        status, _, body = plain_request(self.pc.port, urllib.parse.urlsplit(track["mediaUrl"]).path)
+        return status, body if status == 200 else json.loads(body)
 
     def assert_plays(self, name):
         self.assertEqual(self.play(self.tracks()[name]), (200, self.songs[name]))
@@ -111,11 +95,6 @@ class SeededShareTest(ShareSite):
     def on_share(self):
         return {each.name for each in self.server.rglob("*.wav")}
 
-    def bens_cookie(self):
-        url = self.pc.call("POST", "logins/invitations", {"person": "Ben"}, 201)["url"]
-        head = self.pc.at_public("/api/v1/session", body={"invitation": name_of(url)})[1]
-        return re.search(r"=(\w+);", head["set-cookie"])[1]
-
     def spin_up(self, _):
         freeze(self.daemon)
         playing = in_background(lambda: self.assert_plays("a.wav"))
@@ -149,7 +128,7 @@ class SeededShareTest(ShareSite):
         for status, problem in (first, self.play(self.tracks()["a.wav"])):
             self.assertEqual((status, problem["code"]), (503, "item_unavailable"))
             self.assertIn("'Attic'", problem["detail"])
-        cookie = self.bens_cookie()
+        cookie = self.cookie_of("Ben")
         seen = json.loads(self.pc.at_public(f"/api/v1/{self.pc.base}/views/tracks", cookie)[2])
         status, _, body = self.pc.at_public(seen["items"][0]["mediaUrl"], cookie)
         self.assertEqual((status, b"Attic" in body), (503, False), "Ben sees only Attic/Old")
@@ -160,7 +139,7 @@ class SeededShareTest(ShareSite):
         self.daemon.send_signal(signal.SIGCONT)
         self.await_return()
         self.hangs += 1
-        self.pc.rescan()
+        self.pc.rescan(tiles=False)
         self.assertLessEqual(before.items(), {n: x["id"] for n, x in self.tracks().items()}.items())
 
     def test_people_browse_and_play_whatever_the_share_does(self):
@@ -195,7 +174,7 @@ class OtherHangsTest(ShareSite):
         self.assertEqual(self.out_of_reach(), {"a.wav", "b.wav"})
         self.assert_plays("d.wav")
         subprocess.run(["fusermount", "-uz", self.point], check=True)
-        self.mount()
+        self.daemon = mount_share(self, self.server, self.point)
         self.await_return()
         self.assert_plays("a.wav")
 
@@ -237,7 +216,7 @@ class LocalDiskTest(WorksSite):
     def test_a_lack_of_descriptors_is_named_and_changes_no_item(self):
         before = self.pc.view("tracks")
         token = {"Authorization": f"Bearer {(self.pc.data / 'token').read_text().strip()}"}
-        connection = http.client.HTTPConnection(self.pc.page.host, timeout=PATIENCE)
+        connection = self.pc.page.connection()
         self.addCleanup(connection.close)
 
         def ask(method, path):
@@ -258,7 +237,7 @@ class LocalDiskTest(WorksSite):
         self.assertEqual(get("views/tracks")["items"], before)
         self.assertEqual(get("scan").get("missing", []), [])
         resource.prlimit(self.pc.process.pid, resource.RLIMIT_NOFILE, limits)
-        self.pc.settle()
+        self.pc.settle(tiles=False)
         self.assertEqual((self.pc.view("tracks"), self.pc.call("GET", "scan")["problems"]),
                          (before, []))
 

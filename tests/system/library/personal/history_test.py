@@ -58,9 +58,6 @@ class HistorySite(WorksSite):
         names = ("playCount", "playedAt", "positionMs", "favouriteAt", "rating", "hiddenFromNextUp")
         return {each["title"]: [each.get(name) for name in names] for each in self.everything()}
 
-    def titles(self, view: str) -> list[str]:
-        return [each["title"] for each in self.pc.view(view)]
-
 
 class UndoTest(HistorySite):
     def test_a_book_returns_to_its_part_and_the_saved_queue_follows(self) -> None:
@@ -243,7 +240,7 @@ class ForgettingTest(HistorySite):
         def listed() -> list[list[str]]:
             recent = self.pc.at_public(f"/rest/getAlbumList2?type=recent&u={app['user']}"
                                        f"&p={app['password']}&v=1.16.1&c=t")[2].decode()
-            chosen = self.pc.call("GET", f"items?parent={smart}")["items"]
+            chosen = self.children(smart)
             return [sorted(self.titles("history")), sorted(self.titles("played-albums")),
                     sorted(re.findall(r'<album [^>]*\bname="(\w+)"', recent)),
                     [each["title"] for each in chosen]]

@@ -18,9 +18,6 @@ class IdentitySite(WorksSite):
         (self.music / path).parent.mkdir(parents=True, exist_ok=True)
         (self.music / path).write_bytes(made.read_bytes() + b"\xec\x81" + bytes([self.made]))
 
-    def favour(self, item):
-        self.pc.call("PUT", f"items/{item}/favourite")
-
     def favourites(self, field):
         return [each.get(field) for each in self.pc.view("favourites")]
 
@@ -47,7 +44,7 @@ class VideosTest(IdentitySite):
                 self.write_film(spain, 100)
                 self.pc.rescan()
                 self.assertEqual(len(self.pc.view("films")), 2)
-                self.favour(self.item(italy)["id"])
+                self.mark(self.item(italy)["id"], "favourite")
                 self.move(italy)
                 self.assertNotIn("favouriteAt", self.item(spain))
                 self.move(spain)
@@ -56,7 +53,7 @@ class VideosTest(IdentitySite):
         old, new = (
             f"Films/Fox (2015)/Fox.{each}.mkv" for each in ("2014.720p.WEB-DL", "2015.1080p.BluRay")
         )
-        self.favour(self.add(old)["id"])
+        self.mark(self.add(old)["id"], "favourite")
         (self.music / old).unlink()
         film = self.add(new)
         self.assertEqual(self.favourites("id"), [film["id"]])
@@ -100,7 +97,7 @@ class VideosTest(IdentitySite):
         self.assertFalse(other.get("playCount"))
 
     def test_a_copy_gets_the_marks_however_late_the_original_is_deleted(self):
-        self.favour(self.add("Videos/beach.mkv")["id"])
+        self.mark(self.add("Videos/beach.mkv")["id"], "favourite")
         shutil.copytree(self.music / "Videos", self.music / "Copies")
         self.pc.up().settle()
         self.move("Videos")
@@ -156,19 +153,20 @@ class PhotosTest(IdentitySite):
         (self.work / "saved").replace(self.music / path)
 
     def choose(self, path):
+        """Saves picture 1 there, and makes it a favourite and the entry of an album."""
+        self.save(path, 1, day=1)
         self.pc.rescan()
-        self.favour(self.item(path)["id"])
+        self.mark(self.item(path)["id"], "favourite")
         self.album = self.playlist(self.item(path))
 
     def listed(self):
-        entries = self.pc.call("GET", f"items?parent={self.album}")["items"]
+        entries = self.children(self.album)
         both = entries + self.pc.view("favourites")
         return [each["fileName"] for each in both if not each.get("missing")]
 
     def test_a_photo_stays_in_its_albums_whatever_happens_to_its_metadata_and_name(self):
         chance, path = random.Random(20), "Photos/IMG_0.jpg"
         self.save("Photos/Other.jpg", 9, day=1)
-        self.save(path, 1, day=1)
         self.choose(path)
         self.pc.rescan()
         for step in range(1, 17):
@@ -187,14 +185,12 @@ class PhotosTest(IdentitySite):
             self.assertEqual(self.listed(), [path.rsplit("/", 1)[1]] * 2, (step, day))
 
     def test_a_photo_stays_when_its_date_and_keywords_change_right_after_it_was_chosen(self):
-        self.save("Photos/IMG_1.jpg", 1, day=1)
         self.choose("Photos/IMG_1.jpg")
         self.save("Photos/IMG_1.jpg", 1, day=2, keywords=9000)
         self.pc.rescan()
         self.assertEqual(self.listed(), ["IMG_1.jpg"] * 2)
 
     def test_the_watcher_finds_a_tagged_and_renamed_photo(self):
-        self.save("Photos/IMG_1.jpg", 1, day=1)
         self.choose("Photos/IMG_1.jpg")
         self.pc.rescan()
         self.save("Photos/Beach.jpg", 1, day=1, keywords=100)
@@ -202,7 +198,6 @@ class PhotosTest(IdentitySite):
         wait_for("the photo", lambda: self.listed() == ["Beach.jpg"] * 2)
 
     def test_another_picture_of_the_same_moment_and_size_inherits_nothing(self):
-        self.save("Photos/IMG_1.jpg", 1, day=1)
         self.choose("Photos/IMG_1.jpg")
         self.pc.rescan()
         self.save("Photos/IMG_2.jpg", 9, day=1)
@@ -210,7 +205,6 @@ class PhotosTest(IdentitySite):
         self.assertEqual(self.listed(), [])
 
     def test_nor_does_another_picture_that_is_saved_over_it(self):
-        self.save("Photos/IMG_1.jpg", 1, day=1)
         self.choose("Photos/IMG_1.jpg")
         self.pc.rescan()
         self.save("Photos/IMG_1.jpg", 9, day=2, keywords=9000)

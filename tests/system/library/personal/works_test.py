@@ -1,10 +1,8 @@
 """A guess that two files are one work never opens a file, and never moves history for good."""
 
-import json
 import re
 import shutil
 import unittest
-import urllib.parse
 
 from library.personal.works_site import WorksSite, name_of
 
@@ -19,160 +17,137 @@ def with_id(path):
 
 
 class LinksTest(WorksSite):
-    def link(self, item):
-        self.linked = self.pc.call("POST", "links", {"item": item}, 201)
+    def share(self, item):
+        self.linked = self.link(item)
 
-    def as_guest(self, path):
-        return json.loads(
-            self.pc.at_public(f"/api/v1/shared/{name_of(self.linked['url'])}{path}")[2]
-        )
-
-    def assert_gives(self, *paths):
-        """The link lists these files and serves them, and no others of the library."""
-        items = [each for each in [self.as_guest("").get("item")] if each]
-        for item in items:
-            if item["kind"] == "container":
-                items += self.as_guest(f"/items?parent={item['id']}")["items"]
-        self.assertEqual(
-            [each["id"] for each in items if "mediaUrl" in each],
-            [self.item(path)["id"] for path in paths],
-        )
-        served = []
-        for file in self.music.glob("*/**/*.*"):
-            path = str(file.relative_to(self.music))
-            steps = urllib.parse.urlsplit(self.item(path)["mediaUrl"]).path.split("/")
-            steps[2] = name_of(self.linked["url"])
-            served += [path] if self.pc.at_public("/".join(steps))[0] == 200 else []
-        self.assertCountEqual(served, paths)
+    def assert_shares(self, *paths):
+        self.assert_gives(self.linked, *paths, in_order=True)
 
     def withheld(self):
         return self.pc.call("GET", "links")["links"][0].get("withheld")
 
     def test_a_playlist_does_not_pass_to_another_home_video(self):
-        self.link(self.playlist(self.add(CEREMONY, HOTEL)))
+        self.share(self.playlist(self.add(CEREMONY, HOTEL)))
         self.move(CEREMONY)
-        self.assert_gives()
+        self.assert_shares()
 
     def test_nor_to_one_that_shares_the_card_in_its_own_folder(self):
         paths = [f"Wedding (2019)/{name_of(each)}" for each in (CEREMONY, HOTEL)]
-        self.link(self.playlist(self.add(*paths)))
+        self.share(self.playlist(self.add(*paths)))
         self.move(paths[0])
-        self.assert_gives()
+        self.assert_shares()
 
     def test_an_heir_elsewhere_stays_hidden_through_edits_until_the_owner_adds_it(self):
         playlist = self.playlist(self.add(FOX, PRIVATE_FOX, CEREMONY), self.item(CEREMONY))
-        self.link(playlist)
+        self.share(playlist)
         self.move(FOX)
         heir = self.item(PRIVATE_FOX)["id"]
         entries = f"playlists/{playlist}/items"
         self.pc.call("PUT", entries, {"items": [self.item(CEREMONY)["id"], heir]})
         self.pc.up().settle()
-        self.assert_gives(CEREMONY)
+        self.assert_shares(CEREMONY)
         self.assertEqual(self.withheld(), [heir])
         self.pc.call("POST", entries, {"items": [heir]})
-        self.assert_gives(CEREMONY, PRIVATE_FOX)
+        self.assert_shares(CEREMONY, PRIVATE_FOX)
         self.assertIsNone(self.withheld())
 
     def test_the_owner_is_asked_and_can_confirm_an_heir(self):
-        self.link(self.playlist(self.add(FOX, PRIVATE_FOX)))
+        self.share(self.playlist(self.add(FOX, PRIVATE_FOX)))
         self.move(FOX)
         self.assertIn(self.linked["id"], self.pc.finding("access"))
         self.assertNotIn("needsCheck", self.pc.ask("link", "confirm", "List"))
-        self.assert_gives(PRIVATE_FOX)
+        self.assert_shares(PRIVATE_FOX)
 
     def test_a_later_upgrade_in_place_takes_over_from_a_hidden_heir(self):
         film, private, better = map(with_id, (FOX, PRIVATE_FOX, BETTER_FOX))
-        self.link(self.playlist(self.add(film, private)))
+        self.share(self.playlist(self.add(film, private)))
         self.move(film)
         self.add(better)
-        self.assert_gives(better)
+        self.assert_shares(better)
 
     def test_an_entry_that_is_added_by_a_former_id_opens_no_heir(self):
         former, playlist = self.add(FOX, PRIVATE_FOX), self.playlist()
-        self.link(playlist)
+        self.share(playlist)
         self.move(FOX)
         self.pc.call("POST", f"playlists/{playlist}/items", {"items": [former["id"]]})
         self.assertEqual(self.withheld(), [self.item(PRIVATE_FOX)["id"]])
-        self.assert_gives()
+        self.assert_shares()
 
     def test_a_restore_does_not_let_a_newer_link_follow_guesses(self):
         film = self.add(FOX, PRIVATE_FOX)
         playlist = self.playlist(film)
         backup = self.pc.back_up()
         for _ in range(5):
-            self.pc.call("POST", f"items/{film['id']}/plays")
-        self.link(playlist)
+            self.mark(film["id"], "plays")
+        self.share(playlist)
         self.pc.stop()
         self.pc.operate("backup", "restore", backup)
         (self.music / FOX).unlink()
         self.pc.up().settle()
-        self.assert_gives()
+        self.assert_shares()
 
     def test_a_playlist_file_opens_no_heir_and_gets_its_file_back(self):
         (self.music / "Films.m3u").write_text(FOX)
         self.add(FOX, PRIVATE_FOX)
-        self.link(self.pc.view("playlists")[0]["id"])
+        self.share(self.pc.view("playlists")[0]["id"])
         self.move(FOX)
-        self.assert_gives()
+        self.assert_shares()
         self.move("../away", FOX)
-        self.assert_gives(FOX)
+        self.assert_shares(FOX)
 
     def test_a_smart_playlist_opens_no_song_that_inherited_a_mark(self):
         self.add_song("Private/1.flac", "Demos")
         self.pc.call("PUT", f"items/{self.add_song('Shore/1.flac')['id']}/favourite")
         wish = {"name": "Loved", "rules": {"all": [{"is": {"loved": True}}]}}
-        self.link(self.pc.call("POST", "playlists", wish, 201)["id"])
-        self.assert_gives("Shore/1.flac")
+        self.share(self.pc.call("POST", "playlists", wish, 201)["id"])
+        self.assert_shares("Shore/1.flac")
         self.move("Shore")
-        self.assert_gives()
+        self.assert_shares()
 
     def test_a_film_follows_only_an_upgrade_in_its_place(self):
         film, private, better = map(with_id, (FOX, PRIVATE_FOX, BETTER_FOX))
-        self.link(self.add(film, private)["id"])
-        self.assert_gives(film)
+        self.share(self.add(film, private)["id"])
+        self.assert_shares(film)
         self.move(film)
-        self.assert_gives()
+        self.assert_shares()
         self.add(better)
-        self.assert_gives(better)
+        self.assert_shares(better)
 
     def test_a_song_follows_a_new_rip_in_its_place(self):
-        self.link(self.add_song("Shore/1.ogg")["id"])
+        self.share(self.add_song("Shore/1.ogg")["id"])
         self.move("Shore/1.ogg")
         self.add_song("Shore/1.flac")
-        self.assert_gives("Shore/1.flac")
+        self.assert_shares("Shore/1.flac")
 
     def test_a_series_gains_episodes_only_in_its_own_folder(self):
         for title, own, other in (("Quay", " {tvdb-11}", " {tvdb-22}"), ("Bay", "", "")):
             given = [f"Kids/{title}{own}/Season {n}/{title} S0{n}E01.mkv" for n in "12"]
-            self.link(self.add(given[0])["seriesId"])
+            self.share(self.add(given[0])["seriesId"])
             self.add(given[1], *(f"Private/{title}{other}/{title} S01E0{n}.mkv" for n in "12"))
-            self.assert_gives(*given)
-            self.assertEqual(self.as_guest("")["item"]["episodeCount"], 2)
+            self.assert_shares(*given)
+            self.assertEqual(self.as_guest(self.linked)["item"]["episodeCount"], 2)
 
     def test_a_series_survives_an_upgrade_of_all_its_files_and_a_new_name(self):
-        self.link(self.add("TV/Quay/Quay.S01E01.720p.mkv")["seriesId"])
+        self.share(self.add("TV/Quay/Quay.S01E01.720p.mkv")["seriesId"])
         self.move("TV/Quay/Quay.S01E01.720p.mkv")
         self.add("TV/Quay/Quay.S01E01.1080p.mkv")
         self.move("TV/Quay", "TV/Quay (2019)")
-        self.assert_gives("TV/Quay (2019)/Quay.S01E01.1080p.mkv")
+        self.assert_shares("TV/Quay (2019)/Quay.S01E01.1080p.mkv")
 
     def test_an_album_does_not_gain_a_song_with_its_tags_elsewhere(self):
-        self.link(self.add_song("Shore/1.flac")["albumId"])
+        self.share(self.add_song("Shore/1.flac")["albumId"])
         private = self.add_song("Private/2.flac", title="Diary", track=2)
-        self.assert_gives("Shore/1.flac")
+        self.assert_shares("Shore/1.flac")
         self.assertEqual(self.withheld(), [private["id"]])
 
 
 class HistoryTest(WorksSite):
     def play(self, path, times=1):
         for _ in range(times):
-            self.pc.call("POST", f"items/{self.item(path)['id']}/plays")
+            self.mark(self.item(path)["id"], "plays")
 
     def plays(self, *paths):
         return [self.item(path).get("playCount", 0) for path in paths]
-
-    def titles(self, view):
-        return [each["title"] for each in self.pc.view(view)]
 
     def check_return_of_album(self, bring_back):
         song, hit = self.add_song("Shore/1.flac"), self.add_song("Hits/7.flac", "Hits", track=7)
@@ -188,7 +163,7 @@ class HistoryTest(WorksSite):
         (back,) = self.music.glob("Shore/*")
         self.assertEqual(self.plays(f"Shore/{back.name}", "Hits/7.flac"), [4, 2])
         self.assertEqual(self.titles("favourites"), ["Shore"])
-        entries = self.pc.call("GET", f"items?parent={playlist}")["items"]
+        entries = self.children(playlist)
         self.assertEqual([each["album"] for each in entries], ["Hits", "Shore"])
 
     def test_an_album_that_returns_has_its_history_again(self):
@@ -219,11 +194,6 @@ class HistoryTest(WorksSite):
         for item in (former, heir):
             self.assertEqual(self.pc.call("GET", f"items/{item}?followHeirs=true")["id"], heir)
         self.pc.call("GET", f"items/{heir}?followHeirs=maybe", status=400)
-
-    def test_commands_fail_for_a_former_id(self):
-        former = self.add(FOX)["id"]
-        self.move(FOX)
-        self.add(BETTER_FOX)
         for command in (("library", "show", former), ("get", former, "-o", self.work / "got")):
             with self.assertRaisesRegex(AssertionError, ": 3 hearth: the file .* is not there"):
                 self.pc.ask(*command)
@@ -234,13 +204,9 @@ class HistoryTest(WorksSite):
         self.move("Shore/1.ogg")
         app = self.pc.call("POST", "app-passwords", {"name": "App"}, 201)
         query = f"u={app['user']}&p={app['password']}&v=1.16.1&c=t&id={former}"
-        self.assertEqual(
-            [
-                b'status="failed"' in self.pc.at_public(f"/rest/{method}{query}")[2]
-                for method in ("scrobble?", f"star?id={former}&", "stream?")
-            ],
-            [False, False, True],
-        )
+        answers = [self.pc.at_public(f"/rest/{method}{query}")[2]
+                   for method in ("scrobble?", f"star?id={former}&", "stream?")]
+        self.assertEqual([b'status="failed"' in each for each in answers], [False, False, True])
         self.assertEqual((self.plays("Shore/1.flac"), self.titles("favourites")), ([1], ["Anchor"]))
 
     def test_a_former_id_tells_nothing_of_an_heir_outside_the_scope(self):
@@ -319,9 +285,7 @@ class HistoryTest(WorksSite):
         first = self.add(*(f"TV/Quay/S01E0{n}.mkv" for n in "123"))
         self.play("TV/Quay/S01E01.mkv")
         self.pc.call("PUT", f"items/{first['id']}/hidden", status=400)
-        self.assertTrue(
-            self.pc.call("PUT", f"items/{first['seriesId']}/hidden")["hiddenFromNextUp"]
-        )
+        self.assertTrue(self.mark(first["seriesId"], "hidden")["hiddenFromNextUp"])
         self.pc.up().settle()
         self.assertEqual(self.titles("next-up"), [])
         self.play("TV/Quay/S01E02.mkv")
@@ -331,7 +295,7 @@ class HistoryTest(WorksSite):
         names = ["1-01", "1-02", "2-01", "2-02"]
         for name in names:
             song = self.add(f"Box/{name} x.flac", title=name, album="Box", track=name[-1])
-        listed = self.pc.call("GET", f"items?parent={song['albumId']}")["items"]
+        listed = self.children(song["albumId"])
         self.assertEqual([each["title"] for each in listed], names)
 
     def test_subtitles_that_count_frames_follow_the_films_rate_unless_they_state_one(self):
@@ -339,15 +303,10 @@ class HistoryTest(WorksSite):
         (self.music / "Films/Up (2009).de.sub").write_text("{90000}{90050}Hallo\n")
         (self.music / "Films/Up (2009).en.sub").write_text("{1}{1}50\n{180000}{180100}Hello\n")
         self.pc.rescan()
-        link = self.pc.call("POST", "links", {"item": self.item("Films/Up (2009).mkv")["id"]}, 201)
-        film = json.loads(self.pc.at_public(f"/api/v1/shared/{name_of(link['url'])}")[2])["item"]
-        self.assertEqual(
-            [
-                re.findall(rb"(\S+) -->", self.pc.at_public(each["url"])[2])
-                for each in film["subtitles"]
-            ],
-            [[b"01:00:00.000"]] * 2,
-        )
+        film = self.as_guest(self.link(self.item("Films/Up (2009).mkv")["id"]))["item"]
+        texts = [self.pc.at_public(each["url"])[2] for each in film["subtitles"]]
+        self.assertEqual([re.findall(rb"(\S+) -->", text) for text in texts],
+                         [[b"01:00:00.000"]] * 2)
 
 
 if __name__ == "__main__":
