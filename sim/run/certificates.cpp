@@ -9,7 +9,7 @@ namespace hearth::sim {
 
 namespace {
 
-constexpr Millis lifetime = std::chrono::days(90);
+constexpr Millis lifetime = std::chrono::days(64);
 constexpr Millis poll_every{1000};
 
 }  // namespace

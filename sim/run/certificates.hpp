@@ -8,7 +8,7 @@
 
 namespace hearth::sim {
 
-/// Certificates keeps the homes' certificates of 90 days. They are of any age at first, and are
+/// Certificates keeps the homes' certificates of 64 days. They are of any age at first, and are
 /// renewed by the product's schedule. An order succeeds at once unless `ca.outage` strikes its CA.
 class Certificates final {
  public:
