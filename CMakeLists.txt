@@ -10,7 +10,7 @@ set(CMAKE_CXX_FLAGS_RELEASE -O2 CACHE STRING "Options of a release build, which 
 project(hearth VERSION ${release} LANGUAGES C CXX)  # C too: CapnProtoConfig needs it
 
 list(APPEND CMAKE_MODULE_PATH "${CMAKE_SOURCE_DIR}/.ci/cmake")
-# Debian has no newer cross compiler than that of its own release.
+# The newest cross compiler for arm64 is GCC 15.
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 16
    AND NOT CMAKE_CROSSCOMPILING)
   message(FATAL_ERROR "Hearth needs GCC 16 or later, and ${CMAKE_CXX_COMPILER} is "
@@ -64,6 +64,15 @@ endif()
 
 # Only some builds of GCC ask for these. A home saves its index only if its program has a build id.
 add_link_options(LINKER:--build-id LINKER:--as-needed)
+# Without a run path, the programs of a GCC in a folder of its own would load the system's older
+# libstdc++. A system's own compiler needs none.
+execute_process(COMMAND "${CMAKE_CXX_COMPILER}" ${hearth_gcc_options} -print-file-name=libstdc++.so.6
+  OUTPUT_VARIABLE runtime OUTPUT_STRIP_TRAILING_WHITESPACE COMMAND_ERROR_IS_FATAL ANY)
+file(REAL_PATH "${runtime}" runtime)
+cmake_path(GET runtime PARENT_PATH runtime_folder)
+if(EXISTS "${runtime}" AND NOT runtime_folder MATCHES "^(/usr)?/lib(64|/[^/]+-linux-gnu)?$")
+  add_link_options("$<$<LINK_LANGUAGE:CXX>:LINKER:-rpath,${runtime_folder}>")
+endif()
 find_program(HEARTH_LLD ld.lld)
 if(HEARTH_LLD)  # A fifth of the time of the default linker.
   add_link_options(-fuse-ld=lld)

@@ -13,6 +13,8 @@ from collections.abc import Iterator
 from pathlib import Path
 from xml.etree import ElementTree
 
+from cpu_budget import Times, judge
+
 # A test's name inside its program, which may be empty, and the reason.
 Skip = tuple[str, str]
 
@@ -75,9 +77,13 @@ def skipped_lines(tests: list[ElementTree.Element]) -> Iterator[str]:
             yield f"{name}: {reason or 'no reason given'}"
 
 
-def print_slowest(tests: list[ElementTree.Element]) -> None:
-    rows = [(float(found[1]), float(test.attrib["time"]), test.attrib["name"])
-            for test in tests if (found := CPU_TIME.search(test.findtext("system-out", "")))]
+def times_of(tests: list[ElementTree.Element]) -> dict[str, Times]:
+    return {test.attrib["name"]: Times(float(found[1]), float(test.attrib["time"]))
+            for test in tests if (found := CPU_TIME.search(test.findtext("system-out", "")))}
+
+
+def print_slowest(measured: dict[str, Times]) -> None:
+    rows = [(*times, name) for name, times in measured.items()]
     print(f"\nThe tests used {sum(row[0] for row in rows) / 60:.1f} CPU-minutes. The slowest:")
     for cpu_s, elapsed_s, name in sorted(rows, reverse=True)[:SLOWEST_COUNT]:
         print(f"  {cpu_s:6.1f} CPU-s  {elapsed_s:6.1f} s  {name}")
@@ -99,6 +105,8 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--expected", type=Path, help="fail on any skip that this file lacks")
     parser.add_argument("--first", help="run this label first, and the rest only if it passes")
+    parser.add_argument("--times", type=Path, nargs=2, metavar=("RECORD", "RENEWED"),
+                        help="compare the CPU times with a record, and write a renewed copy")
     parser.add_argument("ctest", nargs=argparse.REMAINDER, help="the ctest command")
     options = parser.parse_args()
     expected = options.expected.read_text().splitlines() if options.expected else None
@@ -109,7 +117,9 @@ def main() -> int:
                   or run([*options.ctest, "-LE", label], tests))
     else:
         status = run(options.ctest, tests)
-    print_slowest(tests)
+    print_slowest(times_of(tests))
+    if options.times:
+        judge(options.times[0], times_of(tests), options.times[1])
     skipped = sorted(skipped_lines(tests))
     print("\nSkipped tests:", *skipped or ["none"], sep="\n  ")
     unexpected = [line for line in skipped if expected is not None and line not in expected]

@@ -63,7 +63,9 @@ def main(command: list[str]) -> int:
     output = os.memfd_create("output")
     # Several processes write, and only appending keeps them from overwriting each other.
     appending = (os.POSIX_SPAWN_OPEN, 1, f"/proc/self/fd/{output}", os.O_WRONLY | os.O_APPEND, 0)
-    test = os.posix_spawnp(command[0], command, os.environ, setsigmask=[],
+    # Linux shares the processors evenly among sessions (its autogroups). The product lowers the
+    # priority of FFmpeg and the prober, which would otherwise starve beside another test's browser.
+    test = os.posix_spawnp(command[0], command, os.environ, setsid=True, setsigmask=[],
                            setsigdef=[signal.SIGPIPE, signal.SIGXFSZ],  # Python ignores these.
                            file_actions=[appending, (os.POSIX_SPAWN_DUP2, 1, 2)])
     try:

@@ -1,4 +1,8 @@
 # bench: one program a comparison; `./dev bench NAME` runs it beside its peer.
+if(HEARTH_QUICK)  # Such a build only shows that they compile.
+  add_compile_options(-O0)
+endif()
+
 add_executable(accounts_bench
   accounts_bench.cpp accounts_bench_fill.cpp accounts_bench_household.cpp
   directory_bench_links.cpp directory_bench_load.cpp)

@@ -6,5 +6,5 @@
 set -euo pipefail
 
 here="$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)"
-export HEARTH_BUILD="${HEARTH_BUILD:-$here/../build/release}"
+export HEARTH_BUILD="${HEARTH_BUILD:-$here/../build/optimised}"
 exec "$here/../tests/system/own_loopback.sh" python3 "$here/accounts_bench.py" "$@"

@@ -7,7 +7,7 @@
 set -euo pipefail
 
 tests="$(cd "$(dirname "${BASH_SOURCE[0]}")/../tests" && pwd)"
-build="${HEARTH_BUILD:-$tests/../build/release}"
+build="${HEARTH_BUILD:-$tests/../build/optimised}"
 export HEARTH_PROGRAM="$build/hearth" HEARTH_MEDIA="$build/demo-media" PYTHONDONTWRITEBYTECODE=1
 export PYTHONPATH="$tests/system" HEARTH_LONG=1
 "$tests/../deploy/demo_library.sh" "$HEARTH_MEDIA" >&2

@@ -6,7 +6,7 @@
 set -euo pipefail
 
 here="$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)"
-export HEARTH_BUILD="${HEARTH_BUILD:-$here/../build/release}"
+export HEARTH_BUILD="${HEARTH_BUILD:-$here/../build/optimised}"
 build="$HEARTH_BUILD"
 export HEARTH_PROGRAM="$build/hearth" HEARTH_MEDIA="$build/demo-media" PYTHONDONTWRITEBYTECODE=1
 export PYTHONPATH="$here/../tests/system"

@@ -6,7 +6,7 @@
 set -euo pipefail
 
 here="$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)"
-build="${HEARTH_BUILD:-$here/../build/release}"
+build="${HEARTH_BUILD:-$here/../build/optimised}"
 export HEARTH_PROGRAM="$build/hearth" HEARTH_MEDIA="$build/demo-media" PYTHONDONTWRITEBYTECODE=1
 export PYTHONPATH="$here/../tests/system" PATH="$PATH:/usr/sbin"
 "$here/../deploy/demo_library.sh" "$HEARTH_MEDIA"

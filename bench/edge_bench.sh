@@ -5,7 +5,7 @@
 set -euo pipefail
 
 here="$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)"
-build="${HEARTH_BUILD:-$here/../build/release}"
+build="${HEARTH_BUILD:-$here/../build/optimised}"
 export HEARTH_PROGRAM="$build/hearth" HEARTH_MEDIA="${HEARTH_MEDIA:-$build/demo-media}"
 export PYTHONPATH="$here/../tests/system:$here/../tests/journeys" PATH="$PATH:/usr/sbin"
 export HEARTH_BENCH_ROUNDS="${1:-5}" HEARTH_BENCH_PART="${2:-}"

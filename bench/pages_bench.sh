@@ -7,7 +7,7 @@
 set -euo pipefail
 
 here="$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)"
-export HEARTH_PROGRAM="${HEARTH_BUILD:-$here/../build/release}/hearth"
+export HEARTH_PROGRAM="${HEARTH_BUILD:-$here/../build/optimised}/hearth"
 export HEARTH_MEDIA="${HEARTH_PROGRAM%/*}/demo-media"  # Unused, but cluster.py reads it.
 export PYTHONPATH="$here/../tests/system" PYTHONDONTWRITEBYTECODE=1
 exec "$here/../tests/system/own_loopback.sh" python3 "$here/pages_bench.py" "$@"

@@ -8,7 +8,7 @@
 set -euo pipefail
 
 here="$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)"
-build="${HEARTH_BUILD:-$here/../build/release}"
+build="${HEARTH_BUILD:-$here/../build/optimised}"
 export HEARTH_PROGRAM="$build/hearth" PYTHONDONTWRITEBYTECODE=1
 exec "$here/../tests/system/own_loopback.sh" python3 "$here/prediction_bench.py" \
   "$build/prediction-bench" "$@"

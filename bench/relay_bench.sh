@@ -12,7 +12,7 @@
 set -euo pipefail
 
 here="$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)"
-bench="${HEARTH_BUILD:-$here/../build/release}/bench/relay_bench"
+bench="${HEARTH_BUILD:-$here/../build/optimised}/bench/relay_bench"
 rounds="${1:-5}"
 seconds="${2:-1.5}"
 space="hearth-bench-$$"

@@ -9,7 +9,7 @@
 set -euo pipefail
 
 here="$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)"
-build="${HEARTH_BUILD:-$here/../build/release}"
+build="${HEARTH_BUILD:-$here/../build/optimised}"
 export HEARTH_PROGRAM="$build/hearth" PYTHONDONTWRITEBYTECODE=1
 export HEARTH_BENCH_OUTPUT="${HEARTH_BENCH_OUTPUT:-$build/stress-bench}"
 export HEARTH_MEDIA="$HEARTH_BENCH_OUTPUT/media" PYTHONPATH="$here/../tests/system"

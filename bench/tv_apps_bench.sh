@@ -5,7 +5,7 @@
 set -euo pipefail
 
 here="$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)"
-build="${HEARTH_BUILD:-$here/../build/release}"
+build="${HEARTH_BUILD:-$here/../build/optimised}"
 export HEARTH_PROGRAM="$build/hearth" HEARTH_MEDIA="${HEARTH_MEDIA:-$build/demo-media}"
 export PYTHONPATH="$here/../tests/system" HEARTH_PATIENCE="${HEARTH_PATIENCE:-900}"
 if [[ ! ${1:-} =~ ^(api|convert)?$ ]]; then

@@ -19,7 +19,7 @@ die() {
 
 [[ $# -eq 2 || $# -eq 3 ]] || die "usage: image.sh PACKAGE_DIR OUT_DIR [ARCH]"
 [[ $EUID -eq 0 ]] || die "run it as root, because it installs packages in a chroot"
-hash mmdebstrap umoci jq || die "run './dev setup image' first"
+hash mmdebstrap umoci jq || die "run '.ci/install image' first"
 deploy="$(dirname "$(realpath "${BASH_SOURCE[0]}")")"
 architecture="${3:-$(dpkg --print-architecture)}"
 packages=("$1"/hearth_*_"$architecture".deb)

@@ -16,7 +16,7 @@ die() {
 [[ $# -eq 2 ]] || die "usage: package.sh BUILD_DIR OUT_DIR"
 [[ -x $1/hearth && -x $1/hearth-drill && -e $1/libhearth-home.so ]] ||
   die "build hearth, hearth-drill and hearth-home in $1 first"
-hash dpkg-gencontrol patchelf pigz || die "run './dev setup package' first"
+hash dpkg-gencontrol patchelf pigz || die "run '.ci/install package' first"
 deploy="$(dirname "$(realpath "${BASH_SOURCE[0]}")")"
 site="$deploy/../build/manual"
 [[ -f $site/index.html ]] || die "run './dev docs' first"
@@ -28,6 +28,9 @@ cached() { sed -n "s/^$1:[A-Z]*=//p" "$build/CMakeCache.txt"; }
 
 sysroot="$(cached HEARTH_SYSROOT)"
 strip="$(cached CMAKE_STRIP)"
+# A toolchain file keeps the compiler out of the cache.
+compiler="$(sed -n 's/^set(CMAKE_CXX_COMPILER "\(.*\)")$/\1/p' \
+  "$build"/CMakeFiles/*/CMakeCXXCompiler.cmake | sort -u)"
 triplet="$(sed -n 's/^set(CMAKE_C_LIBRARY_ARCHITECTURE "\(.*\)")$/\1/p' \
   "$build"/CMakeFiles/*/CMakeCCompiler.cmake | sort -u)"
 DEB_HOST_ARCH="$(CC=true dpkg-architecture -f -t"$triplet" -qDEB_HOST_ARCH 2>/dev/null)"
@@ -86,7 +89,7 @@ make_tarball() {
   "$strip" --strip-unneeded --remove-section=.comment --remove-section=.note "$tree"/bin/* \
     "$tree"/lib/libhearth-home.so.*.* libhearth-{loader,glibc}.so
   glibc="$(python3 -B "$deploy/bundle/bundle.py" "$tree" --root "$sysroot/" --built . \
-    --compiler "$(cached CMAKE_CXX_COMPILER)" \
+    --compiler "$compiler" --strip "$strip" \
     --arch "$DEB_HOST_ARCH" --triplet "$triplet" --web "$build/nodes/home/api/page/web")"
   echo "package: these files need glibc $glibc or later" >&2
   dpkg --compare-versions "$glibc" le 2.35 ||

@@ -32,11 +32,19 @@ add_custom_target(unit_tests)
 add_custom_target(smoke_tests)
 add_dependencies(smoke_tests hearth hearth-drill sim_tests)
 
+set_property(DIRECTORY PROPERTY CMAKE_CONFIGURE_DEPENDS cpu_times.txt)
+file(READ cpu_times.txt hearth_recorded_times)
+
 # hearth_add_test(<name> <command>...) gives each case of the command a deadline, and measures its
-# CPU time.
+# CPU time. The tests that took longest in cpu_times.txt begin first, so that none runs on alone.
 function(hearth_add_test name)
   add_test(NAME ${name}
     COMMAND Python3::Interpreter -BS "${CMAKE_SOURCE_DIR}/.ci/run_test.py" ${ARGN})
+  set(elapsed_s 30)  # For a new test.
+  if(hearth_recorded_times MATCHES "\n${name} [0-9.]+ ([0-9]+)")
+    set(elapsed_s ${CMAKE_MATCH_1})
+  endif()
+  set_tests_properties(${name} PROPERTIES COST ${elapsed_s})
 endfunction()
 
 # A test costs less to compile than its headers, so there are few programs, of large units.
@@ -52,18 +60,17 @@ foreach(program IN LISTS programs)
     target_precompile_headers(${program}_tests REUSE_FROM hearth_tests_precompiled)
   endif()
 endforeach()
-hearth_link_first(replication_tests messages storage machines)
-hearth_link_first(sim_tests messages storage rocks machines shells sim)
-hearth_link_first(sim_run_tests messages storage rocks machines shells sim)
+hearth_link_first(replication_tests messages storage machines library)
+hearth_link_first(sim_tests messages storage rocks machines shells sim runs library)
+hearth_link_first(sim_run_tests messages storage rocks machines shells sim runs library)
 
-# hearth_test(<layer> [IN <program>] SOURCES ... LINKS ... [SHARDS <count>] [COST <number>]) adds a
+# hearth_test(<layer> [IN <program>] SOURCES ... LINKS ... [SHARDS <count>] [SLOW]) adds a
 # layer of tests to one of the programs above, by default to its namesake. Their sources are
 # compiled together, so one whose local names clash with others' keeps them in a namespace of its
 # own. The layer's cases run in one process of their own, or are dealt out to SHARDS of them. It
-# runs in the first stage, with the label `unit`, unless it has a COST. In the second stage the
-# highest cost begins first, so that no test runs on alone.
+# runs in the first stage, with the label `unit`, unless it is SLOW.
 function(hearth_test layer)
-  cmake_parse_arguments(ARG "" "IN;COST;SHARDS" "SOURCES;LINKS" ${ARGN})
+  cmake_parse_arguments(ARG "SLOW" "IN;SHARDS" "SOURCES;LINKS" ${ARGN})
   if(NOT ARG_IN)
     set(ARG_IN ${layer})
   endif()
@@ -81,7 +88,7 @@ function(hearth_test layer)
     list(PREPEND command "${CMAKE_SOURCE_DIR}/tests/system/own_loopback.sh")
   endif()
   set(labels ${layer} ${ARG_IN})
-  if(NOT ARG_COST)
+  if(NOT ARG_SLOW)
     list(APPEND labels unit)
     add_dependencies(unit_tests ${program})
   endif()
@@ -95,8 +102,7 @@ function(hearth_test layer)
     endif()
     math(EXPR index "${shard} - 1")
     hearth_add_test(${name} ${command})
-    # "0" in front: without a COST it is none, and ctest goes by the times of its last run.
-    set_tests_properties(${name} PROPERTIES LABELS "${labels}" COST "0${ARG_COST}"
+    set_tests_properties(${name} PROPERTIES LABELS "${labels}"
       ENVIRONMENT "GTEST_TOTAL_SHARDS=${ARG_SHARDS};GTEST_SHARD_INDEX=${index}")
   endforeach()
 endfunction()

@@ -3,7 +3,7 @@
 function(hearth_require is_found what)
   if(NOT is_found)
     message(FATAL_ERROR "Hearth needs ${what}, which was not found. On Debian and its relatives, "
-      "run './dev setup build'. Elsewhere, install its development package; .ci/packages/build.txt "
+      "run '.ci/install build'. Elsewhere, install its development package; .ci/packages/build.txt "
       "has Debian's names. If it is in an unusual place, give -DCMAKE_PREFIX_PATH=DIR.")
   endif()
 endfunction()

@@ -2,6 +2,7 @@
 # its neighbours, so they are compiled together as one unit. The clang preset turns this off, and
 # thereby checks that each source stands alone and keeps to its layer's borders.
 option(HEARTH_UNITY "Compile groups of sources as one" ON)
+option(HEARTH_QUICK "Optimise only where drills and tests spend their time" OFF)
 set(HEARTH_EDITED "" CACHE STRING "Sources that are compiled outside their unit; ./dev sets it")
 set(hearth_unit_sources_max 44)
 set(hearth_cold_unit_sources_max 64)  # Each source costs less there, and the headers no less.
@@ -91,12 +92,23 @@ function(hearth_add_units target)
   endforeach()
 endfunction()
 
-# hearth_unity(<name> [COLD] [CAF] LAYERS <layer>...) moves the layers' sources into one library of
-# units. Whoever links one of the layers then links what all of them need.
-# COLD code runs once for a command or a start, and gets -Og, which compiles faster than -O0.
-# CAF precompiles its headers.
+# hearth_unity(<name> [HOT|WARM|COLD] [CAF] LAYERS <layer>... [UNITS <name of hearth_unit>...])
+# moves the layers' sources into one library of units, or only the sources of the named units.
+# Whoever links one of the layers then links what all of them need. CAF precompiles its headers.
+#
+#   code      where its time is spent                     release   with HEARTH_QUICK
+#   HOT       in drills and in the tests of machines      -O2       -O2
+#   WARM      likewise, but under 1 % for each unit       -O2       -Og
+#   others    in a home or a server under load            -O2       -O0
+#   COLD      once for a command or a start               -Og       -O0
 function(hearth_unity name)
-  cmake_parse_arguments(ARG "COLD;CAF" "" "LAYERS" ${ARGN})
+  cmake_parse_arguments(ARG "HOT;WARM;COLD;CAF" "" "LAYERS;UNITS" ${ARGN})
+  set(taken "")
+  foreach(unit IN LISTS ARG_UNITS)
+    get_property(paths GLOBAL PROPERTY HEARTH_UNIT_${unit})
+    list(APPEND taken "${paths}")
+  endforeach()
+  list(JOIN taken "|" taken)
   set(target hearth_units_${name})
   add_library(${target} STATIC)
   set(moved "")
@@ -106,13 +118,15 @@ function(hearth_unity name)
     foreach(source IN LISTS sources)
       get_source_file_property(alone "${source}" TARGET_DIRECTORY ${layer}
         SKIP_UNITY_BUILD_INCLUSION)
-      if(NOT alone)
+      string(REPLACE "${CMAKE_SOURCE_DIR}/" "" relative "${source}")
+      if(NOT alone AND (NOT ARG_UNITS OR relative MATCHES "${taken}"))
         list(APPEND moved "${source}")
       endif()
     endforeach()
     list(REMOVE_ITEM sources ${moved})
     set_target_properties(${layer} PROPERTIES SOURCES "${sources}" LINKER_LANGUAGE CXX)
     get_target_property(libraries ${layer} LINK_LIBRARIES)
+    list(FILTER libraries EXCLUDE REGEX "^hearth_units_")
     target_link_libraries(${target} PRIVATE ${layer} ${libraries})
     target_include_directories(${target} PRIVATE
       "$<TARGET_PROPERTY:${layer},HEARTH_INTERNAL_ROOT>")
@@ -127,7 +141,10 @@ function(hearth_unity name)
   set(header hearth_header)
   set(headers ${hearth_common_headers})
   set(options "")
-  if(ARG_COLD)
+  if(HEARTH_QUICK AND NOT ARG_HOT AND NOT ARG_WARM)
+    string(APPEND header _plain)
+    set(options -O0)
+  elseif(ARG_COLD OR (HEARTH_QUICK AND ARG_WARM))
     string(APPEND header _cold)
     set(options $<$<CONFIG:Release>:-Og>)
   endif()

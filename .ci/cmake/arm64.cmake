@@ -1,15 +1,16 @@
-# The toolchain of the preset arm64: Debian's cross compiler, and the sysroot that
-# deploy/sysroot.sh makes. `./dev package --arch arm64` sets HEARTH_SYSROOT.
-if(NOT HEARTH_SYSROOT)
-  message(FATAL_ERROR "HEARTH_SYSROOT is not set: run ./dev package --arch arm64")
+# The toolchain of the preset arm64: conda-forge's cross compiler in HEARTH_CROSS_GCC, and in
+# HEARTH_SYSROOT the libraries of Debian that deploy/sysroot.sh has unpacked. `./dev` sets both.
+if(NOT HEARTH_SYSROOT OR NOT HEARTH_CROSS_GCC)
+  message(FATAL_ERROR "HEARTH_SYSROOT or HEARTH_CROSS_GCC is not set: "
+    "run ./dev package --arch arm64")
 endif()
-set(CMAKE_TRY_COMPILE_PLATFORM_VARIABLES HEARTH_SYSROOT)
+set(CMAKE_TRY_COMPILE_PLATFORM_VARIABLES HEARTH_SYSROOT HEARTH_CROSS_GCC)
 
 set(CMAKE_SYSTEM_NAME Linux)
 set(CMAKE_SYSTEM_PROCESSOR aarch64)
 set(CMAKE_SYSROOT "${HEARTH_SYSROOT}")
-set(CMAKE_C_COMPILER aarch64-linux-gnu-gcc)
-set(CMAKE_CXX_COMPILER aarch64-linux-gnu-g++)
+set(CMAKE_C_COMPILER "${HEARTH_CROSS_GCC}/bin/aarch64-conda-linux-gnu-gcc")
+set(CMAKE_CXX_COMPILER "${HEARTH_CROSS_GCC}/bin/aarch64-conda-linux-gnu-g++")
 set(CMAKE_CROSSCOMPILING_EMULATOR qemu-aarch64-static -L "${CMAKE_SYSROOT}")
 
 set(CMAKE_FIND_ROOT_PATH_MODE_PROGRAM NEVER)
@@ -24,6 +25,11 @@ set(ENV{PKG_CONFIG_LIBDIR}
 find_program(HEARTH_LLD ld.lld REQUIRED)
 file(REAL_PATH "${HEARTH_LLD}" lld)
 cmake_path(GET lld PARENT_PATH lld_folder)
-set(CMAKE_EXE_LINKER_FLAGS_INIT "-B${lld_folder}")
-set(CMAKE_SHARED_LINKER_FLAGS_INIT "-B${lld_folder}")
-set(CMAKE_MODULE_LINKER_FLAGS_INIT "-B${lld_folder}")
+# This one also knows nothing of Debian's folders for each architecture.
+foreach(language IN ITEMS C CXX)
+  set(CMAKE_${language}_FLAGS_INIT "-idirafter ${CMAKE_SYSROOT}/usr/include/aarch64-linux-gnu")
+endforeach()
+foreach(kind IN ITEMS EXE SHARED MODULE)
+  set(CMAKE_${kind}_LINKER_FLAGS_INIT
+    "-B${lld_folder} -B${CMAKE_SYSROOT}/usr/lib/aarch64-linux-gnu")
+endforeach()

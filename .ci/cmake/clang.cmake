@@ -7,4 +7,5 @@ execute_process(COMMAND g++ -print-libgcc-file-name
   OUTPUT_VARIABLE libgcc OUTPUT_STRIP_TRAILING_WHITESPACE COMMAND_ERROR_IS_FATAL ANY)
 cmake_path(GET libgcc PARENT_PATH gcc_folder)
 cmake_path(NORMAL_PATH gcc_folder)
-set(CMAKE_CXX_FLAGS_INIT "--gcc-install-dir=${gcc_folder}")
+set(hearth_gcc_options "--gcc-install-dir=${gcc_folder}")
+set(CMAKE_CXX_FLAGS_INIT "${hearth_gcc_options}")

@@ -25,12 +25,13 @@ hearth_unit(gateway nodes/home/gateway/ nodes/home/https/ nodes/home/api/page/)
 hearth_unit(api nodes/home/api/ nodes/home/auth/)
 hearth_unit(dlna nodes/home/dlna/ nodes/home/lan/)
 
-hearth_unity(messages LAYERS messages)
-hearth_unity(bounds LAYERS input_bounds)
-hearth_unity(storage LAYERS storage input)
-hearth_unity(rocks LAYERS storage_rocks node_storage)
-hearth_unity(machines LAYERS machines edge_machines event_machines fleet_machines visit_policy)
-hearth_unity(shells CAF LAYERS actors)
+hearth_unity(messages HOT LAYERS messages)
+hearth_unity(bounds HOT LAYERS input_bounds)
+hearth_unity(storage HOT LAYERS storage input)
+hearth_unity(rocks HOT LAYERS storage_rocks node_storage)
+hearth_unity(library WARM LAYERS machines UNITS catalogue changes home indexes lists)
+hearth_unity(machines HOT LAYERS machines edge_machines event_machines fleet_machines visit_policy)
+hearth_unity(shells HOT CAF LAYERS actors)
 hearth_unity(health COLD LAYERS health)
 
 hearth_unity(sandbox LAYERS node_sandbox)
@@ -59,8 +60,9 @@ hearth_unity(commands COLD CAF LAYERS
   node_cluster cluster_roles node_fleet node_publish node_query node_site
   node_launch cli cli_library)
 
-hearth_unity(random LAYERS sim_base)
-hearth_unity(sim CAF LAYERS sim_world sim_promises sim_run sim_disk sim_check)
+hearth_unity(random HOT LAYERS sim_base)
+hearth_unity(sim HOT CAF LAYERS sim_world sim_promises)
+hearth_unity(runs WARM CAF LAYERS sim_run sim_disk sim_check)
 hearth_unity(drill COLD LAYERS drill sim_swarm)
 hearth_unity(drill_commands COLD CAF LAYERS sim_program cli_drill node_drill)
 
@@ -74,15 +76,18 @@ endforeach()
 
 set(core messages storage rocks machines shells)
 set(home sandbox support http sockets process scan media protocols)
-hearth_link_first(hearth ${core} ${home} clients import loads)
-hearth_link_first(hearth-home ${core} ${home})
-hearth_link_first(hearth-drill ${core} sim)
+hearth_link_first(hearth ${core} library ${home} clients import loads)
+hearth_link_first(hearth-home ${core} library ${home})
+hearth_link_first(hearth-drill ${core} sim runs library)
 
 foreach(program IN ITEMS hearth hearth-drill)  # Their main.cpp is cold too.
-  target_compile_options(${program} PRIVATE $<$<CONFIG:Release>:-Og>)
+  target_compile_options(${program} PRIVATE
+    "$<$<CONFIG:Release>:$<IF:$<BOOL:${HEARTH_QUICK}>,-O0,-Og>>")
 endforeach()
 
 # This lets g++ inline one source's functions into another's. The product's layers must go without,
 # because hearth-mutants replaces their functions when it links.
-target_compile_options(hearth_units_sim PRIVATE
-  $<$<CXX_COMPILER_ID:GNU>:-fno-semantic-interposition>)
+foreach(units IN ITEMS sim runs)
+  target_compile_options(hearth_units_${units} PRIVATE
+    $<$<CXX_COMPILER_ID:GNU>:-fno-semantic-interposition>)
+endforeach()

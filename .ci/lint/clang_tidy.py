@@ -4,24 +4,17 @@ import hashlib
 import json
 import os
 import re
-import shlex
 import subprocess
 import tempfile
 from collections import defaultdict
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-INCLUDE = re.compile(r'^\s*#\s*include\s*["<]([^">]+)[">]', re.MULTILINE)
+from database import INCLUDE, Database, compiler_flags
+
 PROGRAM = "clang-tidy-22"
 # Compiler warnings are left to the build. The analyzer's deep mode takes several times as long.
 EXTRA_FLAGS = ["-w", "-Xclang", "-analyzer-config", "-Xclang", "mode=shallow"]
-
-
-def compiler_flags(command: str) -> list[str]:
-    """Returns the options of a command that say how to read the source, whatever its compiler."""
-    words = shlex.split(command)
-    return [word for before, word in zip(words, words[1:], strict=False)
-            if word.startswith(("-I", "-D", "-std=", "-isystem")) or before == "-isystem"]
 
 
 def joined(sources: list[Path]) -> str:
@@ -34,7 +27,7 @@ def joined(sources: list[Path]) -> str:
     return text
 
 
-class ClangTidy:
+class ClangTidy(Database):
     """Lints files of the checkout `root` with the compilation database in `build`.
 
     The static analyzer costs more than all other checks together, so only the files that `analyzed`
@@ -42,21 +35,13 @@ class ClangTidy:
     """
 
     def __init__(self, root: Path, build: Path, cache: Path, analyzed: list[str]) -> None:
-        self.root, self.build, self.cache = root, build, cache
+        super().__init__(root, build)
+        self.cache = cache
         self.analyzed = {root / name for name in analyzed}
-        self.commands: dict[Path, str] = {}
-        self.unity_files: dict[Path, Path] = {}
-        for entry in json.loads((build / "compile_commands.json").read_text()):
-            file = Path(entry["file"])
-            self.commands[file] = entry["command"]
-            if file.parent.name == "Unity":
-                for source in map(Path, INCLUDE.findall(file.read_text())):
-                    self.commands[source], self.unity_files[source] = entry["command"], file
         self.version = subprocess.check_output([PROGRAM, "--version"], text=True)
         # By itself, clang would take the headers of Debian's older GCC.
         libgcc = subprocess.check_output(["g++", "-print-libgcc-file-name"], text=True)
         self.standard_library = f"--gcc-install-dir={Path(libgcc).parent.resolve()}"
-        self.includes: dict[Path, set[Path]] = {}
 
     def run(self, names: list[str]) -> bool:
         """Prints the findings in the named sources and headers. Returns whether all are clean."""
@@ -124,20 +109,3 @@ class ClangTidy:
         source = unit if unit in self.commands else max(self.commands, key=lambda other: (
             unit in self.inputs(other), len(os.path.commonpath([unit, other]))))
         return ["-xc++", *compiler_flags(self.commands[source])]
-
-    def inputs(self, unit: Path) -> set[Path]:
-        """Returns `unit` and the project headers that it includes, directly or not."""
-        found, pending = {unit}, [unit]
-        while pending:
-            headers = self.direct_includes(pending.pop()) - found
-            found |= headers
-            pending += headers
-        return found
-
-    def direct_includes(self, file: Path) -> set[Path]:
-        if file not in self.includes:
-            names = INCLUDE.findall(file.read_text()) if file.exists() else []
-            folders = (file.parent, self.root, self.build / "generated")
-            paths = (folder / name for name in names for folder in folders)
-            self.includes[file] = {path.resolve() for path in paths if path.is_file()}
-        return self.includes[file]

@@ -6,14 +6,18 @@ import shutil
 import subprocess
 import sys
 import tempfile
+import time
 from collections import defaultdict
 from collections.abc import Callable
 from pathlib import Path
 
 from clang_tidy import ClangTidy
-from selection import LintError, edited_files, is_test, language_of, new_files
+from cross_compile import cross_compiles
+from database import Database
+from selection import LANGUAGES, LintError, edited_files, git, is_test, language_of, new_files
 
 RUFF_VERSION = "0.16"
+RULES = ".clang-tidy"
 
 
 def passes(*command: str | Path, cwd: Path | None = None) -> bool:
@@ -81,31 +85,57 @@ def lint_npm_package(package: Path, names: list[str]) -> bool:
         return passes(tsc, "--strict", "--noEmit", "--project", config.name) and clean
 
 
+def is_cpp(name: str) -> bool:
+    return LANGUAGES.get(Path(name).suffix) == "c++"
+
+
+def advance(root: Path, passed: Path) -> None:
+    """Records HEAD as checked, unless what was checked is not what HEAD has."""
+    uncommitted = git(root, "diff", "-z", "--name-only", "--no-renames", "HEAD", "--")
+    if any(is_cpp(name) or name == RULES for name in uncommitted):
+        print(f"lint: {passed} stays, because C++ files have changes that are not committed")
+        return
+    passed.write_text(git(root, "log", "-1", "-z", "--format=%H")[0] + "\n")
+    print(f"lint: {passed} now names this commit. Commit it, so that CI checks only later changes.")
+
+
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--baseline", required=True, help="commit whose files are exempt")
-    parser.add_argument("--release", help="commit whose unchanged files skip the static analyzer")
+    parser.add_argument("--passed", required=True, type=Path,
+                        help="names the last commit whose C++ files have passed")
+    parser.add_argument("--all", action="store_true", help="also lint the unchanged C++ files")
     parser.add_argument("--build", required=True, type=Path, help="has compile_commands.json")
+    parser.add_argument("--cross", required=True, type=Path, help="likewise, for arm64")
     parser.add_argument("--cache", required=True, type=Path, help="shared between checkouts")
-    parser.add_argument("base", nargs="?", help="lint only what has changed since this commit")
     options = parser.parse_args()
     root = Path.cwd()
-    files = new_files(root, options.baseline, options.base)
-    analyzed = edited_files(root, options.release) if options.release else files
-    linters: dict[str, Callable[[list[str]], bool]] = {
+    edited = edited_files(root, options.passed.read_text().strip())
+    edited_cpp = [name for name in edited if is_cpp(name)]
+    files = defaultdict(list)
+    for name in new_files(root, options.baseline):
+        files[language_of(root / name)].append(name)
+    if not options.all and RULES not in edited:
+        files["c++"] = [name for name in files["c++"] if name in edited_cpp]
+    files["arm64"] = edited_cpp  # The baseline's files must compile too.
+    checks: dict[str, Callable[[list[str]], bool]] = {
         "shell": lambda names: passes("shellcheck", "--external-sources", *names),
         "python": lambda names: lint_python(names, options.cache),
         "typescript": lint_typescript,
         "c++": lambda names: ClangTidy(root, root / options.build, options.cache / "clang-tidy",
-                                       analyzed).run(names),
+                                       edited_cpp).run(names),
+        "arm64": lambda names: cross_compiles(Database(root, root / options.cross), names),
     }
     failed = False
-    for language, linter in linters.items():
-        if names := [name for name in files if language_of(root / name) == language]:
-            clean = linter(names)
-            print(f"lint: {language}: {len(names)} checked, {'clean' if clean else 'FAILED'}",
-                  flush=True)
+    for kind, check in checks.items():
+        if names := files[kind]:
+            begun = time.monotonic()
+            clean = check(names)
+            print(f"lint: {kind}: {len(names)} checked in {time.monotonic() - begun:.0f} s, "
+                  f"{'clean' if clean else 'FAILED'}", flush=True)
             failed |= not clean
+    if not failed and (edited_cpp or RULES in edited):
+        advance(root, options.passed)
     return int(failed)
 
 

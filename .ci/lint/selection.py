@@ -46,26 +46,28 @@ def exempt_files(root: Path, baseline: str) -> set[str]:
     return exempt
 
 
-def new_files(root: Path, baseline: str, changed_since: str | None = None) -> list[str]:
+def untracked_files(root: Path) -> list[str]:
+    return git(root, "ls-files", "-z", "--others", "--exclude-standard")
+
+
+def new_files(root: Path, baseline: str) -> list[str]:
     """Returns the files that are not exempt, including untracked ones."""
-    tracked = edited_files(root, changed_since) if changed_since else git(root, "ls-files", "-z")
-    untracked = git(root, "ls-files", "-z", "--others", "--exclude-standard")
-    names = {*tracked, *untracked} - exempt_files(root, baseline)
+    names = {*git(root, "ls-files", "-z"), *untracked_files(root)} - exempt_files(root, baseline)
     return sorted(name for name in names if (root / name).is_file())
 
 
-def edited_files(root: Path, release: str) -> list[str]:
-    """Returns the files that differ from the release by more than their path and their includes."""
-    edited = git(root, "ls-files", "-z", "--others", "--exclude-standard")
-    fields = iter(git(root, "diff", "-z", "--numstat", "--find-renames", "-l0", "-I^#include",
-                      release, "--"))
-    for field in fields:
-        added, removed, name = field.split("\t", 2)
-        if not name:  # A rename, whose two paths follow.
-            _, name = next(fields), next(fields)
-        if (added, removed) != ("0", "0"):
+def edited_files(root: Path, commit: str) -> list[str]:
+    """Returns the files that differ from those of `commit` by more than their path."""
+    edited = untracked_files(root)
+    fields = iter(git(root, "diff", "-z", "--name-status", "--find-renames=100%", "-l0",
+                      "--diff-filter=d", commit, "--"))
+    for status in fields:
+        name = next(fields)
+        if status.startswith("R"):
+            next(fields)
+        else:
             edited.append(name)
-    return edited
+    return sorted(edited)
 
 
 def language_of(path: Path) -> str | None:

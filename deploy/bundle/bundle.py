@@ -1,7 +1,7 @@
 """Makes an installation of Hearth relocatable, by adding everything that it needs but glibc.
 
 The parts come from the Debian packages of a root, which may have a foreign architecture: nothing
-of it is run. A native build takes libstdc++ and libgcc from its compiler instead.
+of it is run. Only libstdc++ and libgcc come from the compiler.
 Prints the oldest glibc version with which the tree works.
 """
 
@@ -73,11 +73,11 @@ class Bundle:
         self.glibc_versions: set[tuple[int, ...]] = set()
         self.runtime: dict[str, tuple[Path, Package]] = {}
 
-    def take_runtime(self, compiler: str, work: Path) -> None:
+    def take_runtime(self, compiler: str, strip: str, work: Path) -> None:
         version = output_of(compiler, "-dumpfullversion").strip()
         for name, package in RUNTIME.items():
             original = output_of(compiler, f"-print-file-name={name}").strip()
-            output_of("strip", "--strip-unneeded", "-o", work / name, original)
+            output_of(strip, "--strip-unneeded", "-o", work / name, original)
             self.runtime[name] = work / name, Package(package, version,
                                                       Source(GCC_SOURCE, version), ())
 
@@ -157,6 +157,8 @@ class Bundle:
             output_of("patchelf", "--add-needed", GLIBC_LINK, library)
 
     def fill(self, built: Path) -> None:
+        # A compiler of conda-forge adds its own folder to whatever it links.
+        output_of("patchelf", "--remove-rpath", built / GLIBC_LINK)
         for part in ("bundled", "embedded"):
             (self.tree / "lib" / part).mkdir()
             shutil.copyfile(built / GLIBC_LINK, self.tree / "lib" / part / GLIBC_LINK)
@@ -189,11 +191,11 @@ def main() -> None:
     parser.add_argument("--web", type=Path, required=True, help="where the web app was built")
     parser.add_argument("--built", type=Path, required=True, help="has this folder's C, compiled")
     parser.add_argument("--compiler", required=True, help="the C++ compiler of the build")
+    parser.add_argument("--strip", required=True, help="the strip program of that compiler")
     options = parser.parse_args()
     root = options.root.resolve()
     bundle = Bundle(options.tree, DebianPackages(root, options.arch), options.triplet)
-    if root == Path("/"):
-        bundle.take_runtime(options.compiler, options.built)
+    bundle.take_runtime(options.compiler, options.strip, options.built)
     bundle.fill(options.built)
     write_licences(root, bundle.uses, options.web, options.tree / "share/doc/hearth/bundled")
     print(*max(bundle.glibc_versions), sep=".")

@@ -62,5 +62,5 @@ class DebianPackages:
         path = f"/{file.resolve().relative_to(self.root)}"
         if without_usr(path) not in self._owners:
             raise BundleError(f"{file} is missing or is from no Debian package, so its licence is "
-                              "unknown: install the packages of `./dev setup build package`")
+                              "unknown: install the packages of `.ci/install build package`")
         return self._owners[without_usr(path)]

@@ -19,6 +19,6 @@ foreach(test IN ITEMS household_test prefix_test standalone_test hosts/embed_tes
   endif()
   hearth_add_test(journey_${stem} ${command})
   set_tests_properties(journey_${stem} PROPERTIES LABELS journeys SKIP_RETURN_CODE 77
-    FIXTURES_REQUIRED demo_library COST 90 ENVIRONMENT "${environment}")
+    FIXTURES_REQUIRED demo_library ENVIRONMENT "${environment}")
 endforeach()
 set_property(TEST journey_standalone_test journey_household_test APPEND PROPERTY LABELS smoke)

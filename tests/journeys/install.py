@@ -34,40 +34,28 @@ def from_packages(work):
         household.let_home_sleep(SLEEP_S, network.home_unplugged)
 
 
-def documented_commands(url):
-    """The first code block of the committed section "Build the packages", cloning from `url`."""
+def documented_commands(heading):
+    """The first code block of a section of the committed docs/install.md."""
     page = run("git", "-c", f"safe.directory={SOURCE}", "-C", SOURCE, "show",
                "HEAD:docs/install.md")
-    section = page.split("\n## Build the packages\n")[1].split("\n## ")[0]
+    section = page.split(f"\n## {heading}\n")[1].split("\n## ")[0]
     block = re.search(r"```\w*\n([^`]+)```|\n((?: {4}.*\n)+)", section)
-    commands, count = re.subn(r"git clone \S+", f"git clone {url}", block[1] or block[2])
-    assert count == 1, commands
-    return commands
+    return block[1] or block[2]
 
 
-def add_toolchain(root):
-    """Debian lacks the versions that a build needs, so they come from conda-forge."""
-    # GCC has a folder of its own, so that the loader finds no other library of conda-forge.
-    for prefix, packages in (("opt/gcc", ["gxx_impl_linux-64=16"]),
-                             ("opt/tools", ["cmake=4.4", "nodejs=26"])):
-        run("micromamba", "create", "-q", "-y", "-p", root.path / prefix, "--relocate-prefix",
-            f"/{prefix}", "-c", "conda-forge", *packages)
-    programs = root.path / "usr/local/bin"
-    for name in ("cmake", "node", "npm"):
-        (programs / name).symlink_to(f"/opt/tools/bin/{name}")
-    for name in ("cc", "gcc", "c++", "g++"):
-        (programs / name).write_text(
-            f'#!/bin/sh\nexec /opt/gcc/bin/x86_64-conda-linux-gnu-{name} --sysroot=/ "$@"\n')
-        (programs / name).chmod(0o755)
-    (root.path / "etc/ld.so.conf.d/00-gcc.conf").write_text("/opt/gcc/lib\n")
-    root.run("ldconfig")
+def commands_of_a_builder(url):
+    """Those that build the packages from `url`, with those for the toolchain after the clone."""
+    clone, change_folder, *build = documented_commands("Build the packages").splitlines()
+    assert clone.split() == ["git", "clone", "URL", "hearth"], clone
+    return "\n".join([clone.replace("URL", url), change_folder,
+                      documented_commands("Get the toolchain"), *build])
 
 
 def from_clone(work):
     root = DebianRoot(work / "root", "trixie")
     with step("The documented commands build and install a clone"):
         root.install("ca-certificates", "git", "sudo")
-        add_toolchain(root)
+        shutil.copy(shutil.which("micromamba"), root.path / "usr/local/bin")
         as_builder = root.add_user("builder")
         (root.path / "etc/sudoers.d/builder").write_text("builder ALL=(ALL) NOPASSWD: ALL\n")
         home = root.path / "home/builder"
@@ -78,8 +66,9 @@ def from_clone(work):
         if compiler_cache.is_dir():
             shutil.copytree(compiler_cache, home / ".cache/ccache")
         root.run("chown", "-R", "builder:", "/home/builder")
-        run(*as_builder, "--reset-env", "env", "-C", "/home/builder", "bash", "-ec",
-            documented_commands("file:///home/builder/origin.git"))
+        run(*as_builder, "--reset-env", "env", "-C", "/home/builder",
+            "NODE_EXTRA_CA_CERTS=/etc/ssl/certs/ca-certificates.crt", "bash", "-ec",
+            commands_of_a_builder("file:///home/builder/origin.git"))
     with household_in(root) as household:
         household.set_up(network.PUBLIC["server"])
 

@@ -27,46 +27,19 @@ foreach(file IN LISTS files)
   set_tests_properties(system_${stem} PROPERTIES
     LABELS "system;system_${stem}" FIXTURES_REQUIRED demo_library ENVIRONMENT "${environment}")
 endforeach()
-# The longest begin first. They mostly wait, so they are done beside tests that compute.
-foreach(stem IN ITEMS drill drill_directories drill_init drill_inventory drill_network drill_outage
-    edge acme drawn_outages renderer player fleet offline_lan health stream_leak access_model)
-  set_tests_properties(system_${stem}_test PROPERTIES COST 95)
-endforeach()
-# These keep FFmpeg busy, which yields to other work. One runs at a time, beside tests that wait.
-set_tests_properties(system_awkward_test system_awkward_cases_test system_film_cards_test
-  system_film_files_test system_film_playback_test system_seek_test
-  PROPERTIES RESOURCE_LOCK ffmpeg COST 95)
-foreach(stem IN ITEMS accounts start hostile library membership quorum_loss shares founding crash
-    export compat serve dormancy access content dlna fair_shares parking screen site stress
-    suspension visit)
-  set_tests_properties(system_${stem}_test PROPERTIES COST 90)
-endforeach()
-# subsonic_clients/ has the drivers of two third-party clients: sublime.py and library.mjs. The
-# tests have no network, so a fixture installs the one from npm. listener.mjs belongs to the music
-# journey, and http2_get.mjs sends a long URL.
-add_test(NAME system_subsonic_npm COMMAND npm ci --ignore-scripts --no-audit --no-fund
-  WORKING_DIRECTORY "${CMAKE_CURRENT_SOURCE_DIR}/library/music/subsonic_clients")
-set_tests_properties(system_subsonic_npm PROPERTIES LABELS system FIXTURES_SETUP subsonic_npm)
-set_property(TEST system_subsonic_clients_test APPEND PROPERTY FIXTURES_REQUIRED subsonic_npm)
-# Jellyfin's SDK has the types against which answers are checked.
-add_test(NAME system_jellyfin_npm COMMAND npm ci --ignore-scripts --no-audit --no-fund
-  WORKING_DIRECTORY "${CMAKE_CURRENT_SOURCE_DIR}/tv_apps")
-set_tests_properties(system_jellyfin_npm PROPERTIES LABELS system FIXTURES_SETUP jellyfin_npm)
-set_property(TEST system_jellyfin_test system_jellyfin_access_test system_jellyfin_apps_test
-  system_jellyfin_data_test system_jellyfin_lists_test
-  system_slow_conversion_test system_impatient_player_test
-  APPEND PROPERTY FIXTURES_REQUIRED jellyfin_npm)
-# The tools of the browser tests, likewise installed by a fixture.
-add_test(NAME system_web_tools COMMAND "${CMAKE_SOURCE_DIR}/dev" web-tools)
-set_tests_properties(system_web_tools PROPERTIES LABELS system FIXTURES_SETUP web_tools)
-list(FILTER files INCLUDE REGEX "^web/|household_tv")
-set(chain 0)
-foreach(file IN LISTS files)
-  cmake_path(GET file STEM stem)
-  set_property(TEST system_${stem} APPEND PROPERTY FIXTURES_REQUIRED web_tools)
-  # Chromium keeps about a core busy, so these run in two chains, beside tests that wait.
-  math(EXPR chain "1 - ${chain}")
-  set_tests_properties(system_${stem} PROPERTIES RESOURCE_LOCK chromium_${chain} COST 96)
-endforeach()
-set_tests_properties(system_demo_library system_web_tools PROPERTIES COST 100)
+
+# Gives the tests whose paths match `pattern` so many locks in turn, of which each runs one at a time.
+function(hearth_chain_tests lock count pattern)
+  list(FILTER files INCLUDE REGEX "${pattern}")
+  set(chain 0)
+  foreach(file IN LISTS files)
+    cmake_path(GET file STEM stem)
+    math(EXPR chain "(${chain} + 1) % ${count}")
+    set_tests_properties(system_${stem} PROPERTIES RESOURCE_LOCK ${lock}_${chain})
+  endforeach()
+endfunction()
+# FFmpeg and Chromium each keep a core busy, so these run beside tests that wait.
+hearth_chain_tests(ffmpeg 1 "^library/films/(awkward|film_cards|film_files|film_playback|seek)")
+hearth_chain_tests(chromium 2 "^web/|household_tv")
+set_tests_properties(system_demo_library PROPERTIES COST 1000)  # All others wait for it.
 set_property(TEST system_drill_test APPEND PROPERTY LABELS smoke)

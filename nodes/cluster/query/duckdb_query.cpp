@@ -190,7 +190,7 @@ Result<std::string> find_duckdb() {
   if (program.empty()) {
     return Error{ErrorCode::not_found,
                  "queries need the program `duckdb`, which is not in PATH: install DuckDB's "
-                 "command line client (https://duckdb.org/install), or run `./dev setup engines` "
+                 "command line client (https://duckdb.org/install), or run `.ci/install engines` "
                  "in a checkout"};
   }
   return program;

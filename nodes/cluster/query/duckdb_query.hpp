@@ -9,7 +9,7 @@
 
 namespace hearth::cli {
 
-/// Its path: from PATH, or where `./dev setup engines` puts it. Errors: `not_found`.
+/// Its path: from PATH, or where `.ci/install engines` puts it. Errors: `not_found`.
 [[nodiscard]] Result<std::string> find_duckdb();
 
 /// Hearth's folder below the XDG cache directory; empty if the user has none.

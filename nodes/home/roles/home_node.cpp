@@ -215,8 +215,9 @@ class HomeNode::Impl {
     process_->metrics().observe([this](Metrics& metrics) {
       show_streams(metrics, streams_->stats());
       // The scanner is asked first, because it hands its work on to the tiles.
-      const bool is_settled = !scanner_->has_work() && tiles_->wait_until_done({});
-      metrics.set_gauge("hearth_library_work_pending", {}, is_settled ? 0 : 1);
+      const auto* pending = "hearth_library_work_pending";
+      metrics.set_gauge(pending, {{"work", "scan"}}, scanner_->has_work() ? 1 : 0);
+      metrics.set_gauge(pending, {{"work", "tiles"}}, tiles_->wait_until_done({}) ? 0 : 1);
       direct_->show(metrics);
       show_parking(metrics, streams_->pool().counts());
       metrics.set_counter("hearth_small_objects_total", {},

@@ -9,5 +9,5 @@ hearth_test(sim_program IN sim_run
     sim/program/what_if_test.cpp
     sim/program/check_test.cpp
   LINKS hearth::sim_program fmt::fmt nlohmann_json::nlohmann_json
-  COST 50)
+  SLOW)
 add_dependencies(sim_run_tests hearth hearth-drill)

@@ -1,4 +1,4 @@
-// A bounded swarm; `./dev soak` runs the unbounded one.
+// A bounded swarm; `./dev drill swarm` runs the unbounded one.
 
 #include "sim/swarm/swarm.hpp"
 

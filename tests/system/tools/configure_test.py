@@ -23,7 +23,7 @@ class ConfigureTest(unittest.TestCase):
 
     def test_a_missing_library_is_named_and_the_default_is_optimised(self):
         self.assertRegex(self.refusal("-DCMAKE_DISABLE_FIND_PACKAGE_RocksDB=ON"),
-                         r"needs RocksDB.*\./dev setup build")
+                         r"needs RocksDB.*\.ci/install build")
         cache = (self.work / "build/CMakeCache.txt").read_text()
         self.assertIn("\nCMAKE_BUILD_TYPE:STRING=Release\n", cache)
         self.assertIn("\nCMAKE_CXX_FLAGS_RELEASE:STRING=-O2\n", cache)
@@ -31,7 +31,7 @@ class ConfigureTest(unittest.TestCase):
     def test_a_library_that_is_too_old_is_named(self):
         (self.work / "libnghttp2.pc").write_text("Name: h2\nDescription: old\nVersion: 1.43.0\n")
         self.assertRegex(self.refusal(PKG_CONFIG_PATH=str(self.work)),
-                         r"libnghttp2>=1\.49.*\./dev setup build")
+                         r"libnghttp2>=1\.49.*\.ci/install build")
 
     def test_another_caf_is_refused(self):
         (self.work / "caf").mkdir()

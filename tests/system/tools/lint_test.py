@@ -27,15 +27,19 @@ class RepositoryTest(unittest.TestCase):
         self.git("init")
         self.commit()
         self.git("tag", "baseline")
+        self.passed = self.work / "passed.txt"
+        self.passed.write_text("baseline\n")
+        self.write("build/cross/compile_commands.json", "[]")
 
     def write(self, name, text):
         (self.root / name).parent.mkdir(parents=True, exist_ok=True)
         (self.root / name).write_text(text)
 
     def git(self, *arguments):
-        subprocess.run(["git", "-c", "user.name=Test", "-c", "user.email=test@example.org",
-                        *arguments], cwd=self.root, check=True, capture_output=True,
-                       env={"PATH": os.environ["PATH"], "HOME": self.work})
+        return subprocess.run(
+            ["git", "-c", "user.name=Test", "-c", "user.email=test@example.org", *arguments],
+            cwd=self.root, check=True, capture_output=True, text=True,
+            env={"PATH": os.environ["PATH"], "HOME": self.work}).stdout
 
     def commit(self):
         self.git("add", "-A")
@@ -43,7 +47,8 @@ class RepositoryTest(unittest.TestCase):
 
     def lint(self, code, *options):
         done = subprocess.run([sys.executable, ROOT / ".ci/lint/lint.py", "--baseline=baseline",
-                               "--build=build", "--cache", self.work / "cache", *options],
+                               "--build=build", "--cross=build/cross", "--passed", self.passed,
+                               "--cache", self.work / "cache", *options],
                               cwd=self.root, capture_output=True, text=True, check=False)
         self.assertEqual(done.returncode, code, done.stdout + done.stderr)
         return done.stdout + done.stderr
@@ -69,14 +74,21 @@ class SelectionTest(RepositoryTest):
         self.commit()
         self.assertEqual(new_files(self.root, "baseline"), ["moved.py", "old.py"])
 
-    def test_a_base_narrows_the_selection_to_changed_and_untracked_files(self):
-        for name in ("same.py", "edited.py", "deleted.py"):
+    def test_a_file_is_edited_if_it_is_changed_or_untracked_but_not_if_it_has_only_moved(self):
+        for name in ("same.py", "edited.py", "deleted.py", "moving.py"):
             self.write(name, name)
         self.commit()
+        self.git("mv", "moving.py", "moved.py")
         (self.root / "deleted.py").unlink()
         for name in ("old.py", "edited.py", "untracked.py", "build/ignored.py"):
             self.write(name, "pass\n")
-        self.assertEqual(new_files(self.root, "baseline", "HEAD"), ["edited.py", "untracked.py"])
+        self.assertEqual(edited_files(self.root, "HEAD"), ["edited.py", "old.py", "untracked.py"])
+
+    def test_scripts_are_checked_although_they_have_not_changed(self):
+        self.write("script.sh", "#!/bin/sh\necho $1\n")
+        self.commit()
+        self.passed.write_text("HEAD\n")
+        self.assertIn("SC2086", self.lint(1))
 
     def test_missing_history_is_an_error(self):
         with self.assertRaisesRegex(LintError, "unshallow"):
@@ -93,7 +105,7 @@ class SelectionTest(RepositoryTest):
         self.assertIn("web/page.ts needs a tsconfig.json", self.lint(2))
 
 
-@unittest.skipUnless(shutil.which(PROGRAM), "needs `./dev setup lint`")
+@unittest.skipUnless(shutil.which(PROGRAM), "needs `.ci/install lint`")
 class ClangTidyTest(RepositoryTest):
     def setUp(self):
         super().setUp()
@@ -125,18 +137,50 @@ class ClangTidyTest(RepositoryTest):
         self.assertEqual(output.count("error:"), 1, output)
         self.assertNotIn("nodes/one.cpp", self.lint(1))
 
-    def test_the_analyzer_reads_only_what_changed_since_the_release(self):
+    def test_only_what_has_changed_since_the_passed_commit_is_read(self):
         wrong = "int fetch() {\n  int* none = nullptr;\n  return *none;\n}\n"
         self.write("nodes/wrong.cpp", wrong)
+        self.write("tests/named.cpp", "int WrongName();\n")
         self.configure()
         self.commit()
-        self.lint(0, "--release=HEAD")
-        self.git("mv", "nodes/wrong.cpp", "nodes/moved.cpp")
-        self.write("nodes/moved.cpp", "#include <stddef.h>\n" + wrong)
-        self.assertEqual(edited_files(self.root, "HEAD"), [])
-        self.git("mv", "nodes/moved.cpp", "nodes/wrong.cpp")
+        self.passed.write_text("HEAD\n")
+        self.assertNotIn("clang-tidy", self.lint(0))
+        output = self.lint(1, "--all")
+        self.assertIn("WrongName", output)
+        self.assertNotIn("Dereference of null pointer", output)  # The analyzer has passed it.
         self.write("nodes/wrong.cpp", wrong + "// Changed.\n")
-        self.assertIn("Dereference of null pointer", self.lint(1, "--release=HEAD"))
+        self.assertIn("Dereference of null pointer", self.lint(1))
+
+    def test_new_rules_apply_to_unchanged_files(self):
+        self.commit()
+        self.lint(0)
+        self.write(".clang-tidy", "Checks: modernize-use-trailing-return-type\n"
+                                  "WarningsAsErrors: '*'\n")
+        self.assertIn("trailing return type", self.lint(1))
+
+    def test_only_a_lint_that_passes_on_committed_files_advances_the_commit(self):
+        self.write("tests/named.cpp", "int WrongName();\n")
+        self.commit()
+        self.lint(1)
+        self.write("tests/named.cpp", "int right_name();\n")
+        self.assertIn("not committed", self.lint(0))
+        self.write("script.sh", "#!/bin/sh\necho $1\n")
+        self.commit()
+        self.lint(1)
+        self.assertEqual(self.passed.read_text(), "baseline\n")
+        self.git("rm", "script.sh")
+        self.commit()
+        self.lint(0)
+        self.assertEqual(self.passed.read_text(), self.git("rev-parse", "HEAD"))
+
+    def test_the_cross_compiler_reads_the_includers_of_a_changed_header_of_the_baseline(self):
+        self.write("build/cross/compile_commands.json", json.dumps(
+            [{"file": f"{self.root}/nodes/new.cpp",
+              "command": f"env A=1 g++ -I{self.root} -DCROSS -c {self.root}/nodes/new.cpp"}]))
+        self.commit()
+        self.assertRegex(self.lint(0), "arm64: .* clean")
+        self.write("nodes/old.hpp", "#ifndef CROSS\nusing Value = int;\n#endif\n")
+        self.assertRegex(self.lint(1), "(?s)new.cpp:2.*Value.*arm64: .* FAILED")
 
     def test_a_source_of_a_unity_build_is_read_with_the_options_of_its_unit(self):
         self.write("nodes/new.cpp", "int answer() { return ANSWER; }\n")

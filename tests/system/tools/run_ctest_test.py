@@ -167,6 +167,16 @@ class SkipsTest(unittest.TestCase):
         self.ctest("burns", 0)
         self.assertGreaterEqual(float(re.search(r"([\d.]+) CPU-s .* burns", self.summary)[1]), 0.5)
 
+    def test_the_run_says_when_the_suite_has_outgrown_its_budget(self):
+        for budget_min, is_outgrown in (("2", False), ("1", True)):
+            head = f"# A comment.\nbudget {budget_min}\n\n"
+            (self.work / "times").write_text(f"{head}burns 0.1 1\nelsewhere 59.8 70\n")
+            self.ctest("burns", 0, flags=["--times", "times", "renewed"])
+            self.assertEqual(bool(re.search(r"outgrown.*\n +\+[\d.]+ CPU-s  burns", self.summary)),
+                             is_outgrown, self.summary)
+            self.assertRegex((self.work / "renewed").read_text(),
+                             rf"^{head}burns (?!0\.[0-4])[\d.]+ \d+\nelsewhere 59.8 70\n$")
+
 
 class DeadlineTest(unittest.TestCase):
     def run_test(self, script, patience):
@@ -177,6 +187,10 @@ class DeadlineTest(unittest.TestCase):
         done = self.run_test("echo '[ RUN ] Unit.Hangs'; while sleep 0.1; do echo; done", "0.4")
         self.assertEqual(done.returncode, 1)
         self.assertIn("did not end in 2 s", done.stdout)
+
+    def test_a_test_has_a_session_of_its_own(self):
+        process, session = self.run_test("echo $$; ps -o sid= $$", str(PATIENCE)).stdout.split()[:2]
+        self.assertEqual(session, process)
 
     def test_what_a_test_leaves_running_is_ended(self):
         done = self.run_test("sleep 1000 & echo $!; exit 77", str(PATIENCE))
