@@ -1,9 +1,9 @@
 # Fuzz targets: every decoder that reads what a stranger sent. All are in one program, hearth-fuzz.
 #
-# hearth_fuzz(<name> [SEEDS <folder below tests>] [LIMIT_KIB <n>] LINKS <targets>...) adds the
-# target and its test fuzz_<name>, of the label `fuzz`. fuzz_<name>.cpp defines
+# hearth_fuzz(<name> [SEEDS <folder below tests>] [LIMIT_KIB <n>] [INPUTS <n>] LINKS <targets>...)
+# adds the target and its test fuzz_<name>, of the label `fuzz`. fuzz_<name>.cpp defines
 # fuzz_<name>::test_one_input, which aborts where a promise is broken. The seeds, by default
-# corpus/<name>, are mutated for a bounded time with a fixed random seed; with clang and
+# corpus/<name>, are mutated into INPUTS inputs (1,000) with a fixed random seed; with clang and
 # HEARTH_LIBFUZZER, libFuzzer does that instead. LIMIT_KIB is the largest input that the product
 # gives the parser. With it, inputs also grow up to that size, and each must stay within the bounds
 # of cost_guard.cpp.
@@ -18,6 +18,7 @@ endif()
 
 add_executable(hearth-fuzz targets.cpp targets.hpp)
 hearth_alone(targets.cpp)
+add_custom_target(fuzz_tests DEPENDS hearth-fuzz)
 target_include_directories(hearth-fuzz PRIVATE
   "${CMAKE_CURRENT_BINARY_DIR}" "${CMAKE_BINARY_DIR}/test_root"
   "${CMAKE_BINARY_DIR}/include_roots/node_dlna_internal"
@@ -41,7 +42,7 @@ else()
 endif()
 
 function(hearth_fuzz name)
-  cmake_parse_arguments(ARG "" "LIMIT_KIB;SEEDS" "LINKS" ${ARGN})
+  cmake_parse_arguments(ARG "" "INPUTS;LIMIT_KIB;SEEDS" "LINKS" ${ARGN})
   if(NOT ARG_LIMIT_KIB)
     set(ARG_LIMIT_KIB 0)
   endif()
@@ -58,7 +59,8 @@ function(hearth_fuzz name)
     add_test(NAME fuzz_${name} COMMAND hearth-fuzz ${name} -max_total_time=${HEARTH_FUZZ_SECONDS}
       -seed=1 "${found}" "${CMAKE_SOURCE_DIR}/tests/${ARG_SEEDS}")
   else()
-    hearth_add_test(fuzz_${name} $<TARGET_FILE:hearth-fuzz> ${name})
+    list(TRANSFORM ARG_INPUTS PREPEND "--inputs;")
+    hearth_add_test(fuzz_${name} $<TARGET_FILE:hearth-fuzz> ${name} ${ARG_INPUTS})
   endif()
   set_tests_properties(fuzz_${name} PROPERTIES LABELS fuzz)
 endfunction()
@@ -75,7 +77,7 @@ hearth_fuzz(noise_message LINKS hearth::messages)
 hearth_fuzz(data_preface LINKS hearth::machines)
 hearth_fuzz(input_text LIMIT_KIB 2048 LINKS hearth::input hearth::node_support)
 hearth_fuzz(dlna LIMIT_KIB 32 LINKS hearth::node_dlna fmt::fmt)
-hearth_fuzz(range LINKS hearth::node_http)
+hearth_fuzz(range INPUTS 15000 LINKS hearth::node_http)
 hearth_fuzz(http_request LIMIT_KIB 64 LINKS hearth::node_http)
 hearth_fuzz(stream_receiver LINKS hearth::machines)
 hearth_fuzz(channel LINKS hearth::machines)
@@ -85,25 +87,25 @@ hearth_fuzz(disc_playlist LIMIT_KIB 128 LINKS hearth::node_scan)
 hearth_fuzz(cue_sheet LIMIT_KIB 128 LINKS hearth::node_scan)
 hearth_fuzz(music_tags LIMIT_KIB 256 LINKS hearth::node_prober hearth::node_media)
 hearth_fuzz(segment_cutter LIMIT_KIB 1024 LINKS hearth::node_transcode)
-hearth_fuzz(store LINKS hearth::node_store)
-hearth_fuzz(joining LINKS hearth::node_cluster)
-hearth_fuzz(cursor LINKS hearth::machines)
-hearth_fuzz(record_run LINKS hearth::storage)
-hearth_fuzz(snapshot_chunk LINKS hearth::machines)
-hearth_fuzz(replica_rows LINKS hearth::machines)
+hearth_fuzz(store INPUTS 5000 LINKS hearth::node_store)
+hearth_fuzz(joining INPUTS 2500 LINKS hearth::node_cluster)
+hearth_fuzz(cursor INPUTS 5000 LINKS hearth::machines)
+hearth_fuzz(record_run INPUTS 100000 LINKS hearth::storage)
+hearth_fuzz(snapshot_chunk INPUTS 25000 LINKS hearth::machines)
+hearth_fuzz(replica_rows INPUTS 30000 LINKS hearth::machines)
 hearth_fuzz(export LINKS hearth::machines)
 hearth_fuzz(pairing_link LINKS hearth::messages)
-hearth_fuzz(client_hello LINKS hearth::edge_machines)
-hearth_fuzz(proxy_header LIMIT_KIB 4 LINKS hearth::edge_machines)
+hearth_fuzz(client_hello INPUTS 5000 LINKS hearth::edge_machines)
+hearth_fuzz(proxy_header INPUTS 5000 LIMIT_KIB 4 LINKS hearth::edge_machines)
 hearth_fuzz(subsonic LIMIT_KIB 512 LINKS hearth::node_subsonic)
 hearth_fuzz(jellyfin LIMIT_KIB 512 LINKS hearth::node_jellyfin)
-hearth_fuzz(public_site LINKS hearth::node_https)
+hearth_fuzz(public_site INPUTS 10000 LINKS hearth::node_https)
 hearth_fuzz(personal_file LIMIT_KIB 512 LINKS hearth::node_api)
 hearth_fuzz(itunes_library LIMIT_KIB 256 LINKS hearth::node_import)
 hearth_fuzz(smart_rules LIMIT_KIB 128 LINKS hearth::machines)
 hearth_fuzz(saved_index LIMIT_KIB 1 LINKS hearth::machines)
-hearth_fuzz(apt_index LINKS hearth::node_site)
-hearth_fuzz(event_object LINKS hearth::node_events)
+hearth_fuzz(apt_index INPUTS 25000 LINKS hearth::node_site)
+hearth_fuzz(event_object INPUTS 5000 LINKS hearth::node_events)
 find_package(ZLIB REQUIRED)
 hearth_fuzz(backup LIMIT_KIB 512 LINKS hearth::node_backup ZLIB::ZLIB)
 hearth_fuzz(json_body LIMIT_KIB 512

@@ -1,9 +1,10 @@
 // Drives a fuzz target where there is no libFuzzer: the seeds as they are, then mutations of them.
-// A target with a limit spends half of its time on inputs that have grown by repetition.
+// A target with a limit then gets inputs that have grown by repetition.
 //
-//   hearth-fuzz TARGET [--seconds N] [--seed N] [FILE...]
+//   hearth-fuzz TARGET [--inputs N] [--rounds N] [--seed N] [FILE...]
 //
-// The same seed makes the same inputs in the same order. An input that ends the process is left in
+// --rounds multiplies the counts of both kinds.
+// The same options make the same inputs on every machine. An input that ends the process is left in
 // the file fuzz_failure; naming files runs these alone.
 
 #include "tests/support/suite.hpp"
@@ -16,7 +17,6 @@
 #include <cstdint>
 #include <cstdio>
 #include <cstdlib>
-#include <ctime>
 #include <fcntl.h>
 #include <filesystem>
 #include <fstream>
@@ -39,10 +39,13 @@ using Input = std::vector<std::uint8_t>;
 
 constexpr std::size_t input_bytes_max = 64U << 10U;
 constexpr int mutations_max = 6;
-constexpr std::uint64_t runs_between_looks_at_the_clock = 64;
+// A round of grown inputs ends at whichever of these it reaches first.
+constexpr std::uint64_t grown_inputs_max = 256;
+constexpr std::uint64_t grown_bytes_max = 8U << 20U;
 
 struct Options {
-  double seconds = hearth::suite::sweep(0.1, 1.0);
+  std::uint64_t inputs = 1000;
+  std::uint64_t rounds = hearth::suite::sweep(1U, 10U);
   std::uint64_t seed = 1;
   std::vector<std::string> files;
 };
@@ -175,17 +178,14 @@ class Mutator {
   std::mt19937_64 random_;
 };
 
-/// Processor time: a busy machine does not make the test do less.
-double seconds_used() {
-  return static_cast<double>(std::clock()) / CLOCKS_PER_SEC;
-}
-
 Options parse(int argc, char** argv) {
   Options options;
   for (int i = 1; i < argc; ++i) {
     const std::string_view argument = argv[i];
-    if (argument == "--seconds" && i + 1 < argc) {
-      options.seconds = std::atof(argv[++i]);
+    if (argument == "--inputs" && i + 1 < argc) {
+      options.inputs = std::strtoull(argv[++i], nullptr, 10);
+    } else if (argument == "--rounds" && i + 1 < argc) {
+      options.rounds = std::strtoull(argv[++i], nullptr, 10);
     } else if (argument == "--seed" && i + 1 < argc) {
       options.seed = std::strtoull(argv[++i], nullptr, 10);
     } else {
@@ -200,17 +200,17 @@ std::uint64_t run_mutations(const Options& options) {
   auto seeds = read_seeds();
   std::for_each(seeds.begin(), seeds.end(), [](const Input& seed) { run(seed); });
   std::uint64_t runs = seeds.size();
-  const auto small_seconds = input_limit_kib == 0 ? options.seconds : options.seconds / 2;
   Mutator mutator(seeds, options.seed);
-  while (runs % runs_between_looks_at_the_clock != 0 || seconds_used() < small_seconds) {
+  for (; runs < seeds.size() + options.rounds * options.inputs; ++runs) {
     run(mutator.next());
-    ++runs;
   }
-  // It has a generator of its own, so that its inputs do not depend on the machine's speed.
+  // It has a generator of its own, so that its inputs do not depend on the count of the others.
   Mutator grower(std::move(seeds), options.seed);
-  const auto end = seconds_used() + options.seconds - small_seconds;
-  for (; input_limit_kib != 0 && seconds_used() < end; ++runs) {
-    run(grower.next_grown(std::size_t{input_limit_kib} << 10U));
+  const auto end = input_limit_kib == 0 ? runs : runs + options.rounds * grown_inputs_max;
+  for (std::uint64_t bytes = 0; runs < end && bytes < options.rounds * grown_bytes_max; ++runs) {
+    const auto input = grower.next_grown(std::size_t{input_limit_kib} << 10U);
+    bytes += input.size();
+    run(input);
   }
   return runs;
 }
