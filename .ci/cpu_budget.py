@@ -36,7 +36,8 @@ def judge(record: Path, measured: dict[str, Times], renewed: Path) -> None:
           f"the whole suite takes {total_s / 60:.1f} of its {budget_s / 60:g} CPU-minutes.")
     if total_s > budget_s:
         print("Warning: the suite has outgrown its budget. These tests have grown most:")
-        growth = {name: now[name].cpu_s - recorded.get(name, Times(0, 0)).cpu_s for name in measured}
+        growth = {name: now[name].cpu_s - recorded.get(name, Times(0, 0)).cpu_s
+                  for name in measured}
         for name in sorted(growth, key=growth.__getitem__, reverse=True)[:GROWN_COUNT]:
             print(f"  {growth[name]:+6.1f} CPU-s  {name}")
         print(f"Make tests cheaper, or leave their sweeps to --long. {renewed} has the new times.")
