@@ -2,33 +2,27 @@
 
 import json
 import os
-import pathlib
-import shutil
 import signal
 import stat
 import subprocess
-import tempfile
 import termios
 import unittest
 
 from cluster import ANY_REGIONS, FILMS, Cluster, wait_for
+from harness import Site
 from people import AUTH, CONFLICT, NOT_FOUND, OK, TRY_AGAIN, USAGE, Person, Waiting
 from suite import PATIENCE, long_only
 
 
-class AccountsTest(unittest.TestCase):
+class AccountsTest(Site):
     @classmethod
     def setUpClass(cls):
-        cls.work = pathlib.Path(tempfile.mkdtemp(prefix="hearth-accounts-"))
-        cls.cluster = Cluster([FILMS], regions=ANY_REGIONS).start()
+        cls.cluster = Cluster([FILMS], regions=ANY_REGIONS)
+        cls.addClassCleanup(cls.cluster.close)
+        cls.cluster.start()
         cls.ann = Person(cls.cluster, cls.work, "ann")
         made = cls.ann.create("ann", "desk")
         assert made["device"]["kind"] == "manager", made
-
-    @classmethod
-    def tearDownClass(cls):
-        cls.cluster.close()
-        shutil.rmtree(cls.work, ignore_errors=True)
 
     def waiting(self, person, *command):
         log = self.work / f"log-{person.data.name}"

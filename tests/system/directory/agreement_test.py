@@ -6,7 +6,8 @@ import unittest
 
 from cluster import FILMS, wait_for
 from edge.edge_cluster import ALERT, client_hello, first_answer
-from harness import DEGRADED, OK, Site
+from harness import DEGRADED, OK
+from servers.host import HostSite
 from suite import long_only
 
 HOSTS = ("127.0.0.11", "127.0.0.12", "127.0.0.13")
@@ -16,35 +17,30 @@ EDGE_PORT = 21443
 NO_CA = "https://127.0.0.1:1/dir"
 
 
-class AgreementTest(Site):
+class AgreementTest(HostSite):
     def setUp(self):
         self.servers = [self.machine(host) for host in HOSTS]
-        self.invitation = None
 
     def start(self, *flags):
         for index, (host, server) in enumerate(zip(HOSTS, self.servers, strict=True)):
             # Browsers and `cluster check` find every name below localhost at 127.0.0.1.
             listen = f"{'127.0.0.1' if index == 2 else host}:{EDGE_PORT}"
-            words = ("serve", "--public", f"{host}:{21000 + 100 * index}", "--domain",
-                     f"{DOMAIN}:{EDGE_PORT}", "--edge-listen", listen, "--site-listen", "off",
-                     *flags)
+            address = f"{host}:{21000 + 100 * index}"
+            words = ("--domain", f"{DOMAIN}:{EDGE_PORT}", "--edge-listen", listen, "--site-listen",
+                     "off", *flags)
             if index == 0:
-                self.invitation = server.start(*words, until=r"(hearth://\S+)\n")[1]
+                self.invitation = server.serve_and_invite("--public", address, *words)
             else:
-                own = () if "--store" in flags else ("--store", server.data / "store")
-                request = server.start(*words, *own, "--join", self.invitation,
-                                       until=r"cluster admit '(\S+)'")[1]
+                request = server.ask_to_join(address, self.invitation, *words)
                 self.servers[0].operate("cluster", "admit", request)
 
     def restart(self, index, *flags):
-        self.servers[index].stop()
-        self.servers[index].start("serve", *flags, until="hearth https on")
+        self.servers[index].serve(*flags, until="hearth https on")
 
     def checked(self, count, index=0):
         """Waits until `cluster check` has so many findings, and all of them are about settings."""
         def check():
-            ended = self.servers[index].attempt("cluster", "check", "--json", "--data",
-                                                self.servers[index].data)
+            ended = self.servers[index].check("--json")
             found = json.loads(ended.stdout or "null")
             last[:] = [found]
             return (found and ended.returncode == (DEGRADED if count else OK)
@@ -71,10 +67,8 @@ class AgreementTest(Site):
         self.assertEqual(first_answer(f"127.0.0.1:{EDGE_PORT}", client_hello("check.a.net")), ALERT)
         self.assertNotEqual(first_answer(f"127.0.0.1:{EDGE_PORT}", client_hello(f"check.{DOMAIN}")),
                             ALERT)
-        home = self.machine("home")
-        home.start("home", "--join", self.invitation, "--account", "ann", "--media", FILMS,
-                   "--admin", "127.0.0.1:0", "--https", "--acme-directory", NO_CA,
-                   until="node.ready")
+        home = self.machine("home").start_home(self.invitation, "--https", "--acme-directory",
+                                               NO_CA, media=FILMS)
         self.assertIn(f".{DOMAIN}:", wait_for("the home's URL", url, pause=0.5))
 
         self.restart(2, "--domain", NEW)
@@ -82,19 +76,15 @@ class AgreementTest(Site):
         wait_for("the new URL", lambda: f".{NEW}:" in url(), pause=0.5)
         self.assertRegex(self.checked(1)["findings"][0], f"^server {HOSTS[0]} .*--domain {NEW}")
 
-        def findings():
-            return first.attempt("cluster", "check", "--data", first.data).stdout
-
         first = self.servers[0]
         self.servers[1].stop()
         wait_for("the lost server's host",
-                 lambda: f"directory {HOSTS[1]} (" in findings(), pause=0.5)
-        self.assertNotIn("site-", findings() + first.operate("cluster", "status"))
+                 lambda: f"directory {HOSTS[1]} (" in first.check().stdout, pause=0.5)
+        self.assertNotIn("site-", first.check().stdout + first.operate("cluster", "status"))
 
     def test_a_mistaken_server_exports_the_settings_of_the_service(self):
-        store, exports, key = (self.work / name for name in ("store", "exports", "key"))
+        store = self.work / "store"
         store.mkdir()
-        exports.mkdir()
         self.start("--store", store)
         self.checked(0)
         first, _, mistaken = self.servers
@@ -105,8 +95,7 @@ class AgreementTest(Site):
         self.assertIn(f"has the domain {TYPO}",
                       mistaken.attempt("doctor", "--json", "--data", mistaken.data).stdout)
         wait_for("the detour", (mistaken.data / "directory/service_store").exists)
-        first.run("cluster", "export-key", key)
-        mistaken.operate("cluster", "export", "--to", exports, "--key", f"{key}.pub")
+        key, exports = mistaken.export(self.work)
         for server in self.servers:
             server.stop()
 
@@ -118,8 +107,7 @@ class AgreementTest(Site):
         self.assertIn(f"127.0.0.1:{EDGE_PORT}", (new.data / "edge.toml").read_text())
         self.assertIn(str(store), (new.data / "store.toml").read_text())
         self.assertIn("quota_bytes = 0", (new.data / "cluster.toml").read_text())
-        new.stop()
-        new.start("serve", "--domain", "OFF", until="Hearth serves")
+        new.serve("--domain", "OFF")
         self.assertFalse((new.data / "edge.toml").exists())
 
     @long_only  # The test above has a mistyped store too.

@@ -15,7 +15,7 @@ class ExportTest(ExportCase):
     @long_only  # serve_test.py exports and restores too.
     def test_a_new_directory_gets_the_accounts_back(self):
         eu, us = self.directories
-        wait_for("a healthy cluster", lambda: self.is_healthy(eu), pause=0.5)
+        self.wait_until_healthy(eu)
         self.check_refusals(eu)
         self.create("ann")
         whole = self.export(eu)
@@ -41,10 +41,9 @@ class ExportTest(ExportCase):
         self.assertEqual(self.as_person("cid", "account", "show").returncode, AUTH)
         self.create("dan")
 
-        other.take_files()
-        other.start().ready()
+        self.site.start([other])
         self.site.run("cluster", "member", "add", other.id(), "--data", new.data)
-        wait_for("a healthy cluster", lambda: self.is_healthy(other), pause=0.5)
+        self.wait_until_healthy(other)
         self.check_after(other)
 
     def test_failed_and_old_exports_are_reported(self):
@@ -57,7 +56,7 @@ class ExportTest(ExportCase):
             return then
 
         eu = self.directories[0]
-        wait_for("a healthy cluster", lambda: self.is_healthy(eu), pause=0.5)
+        self.wait_until_healthy(eu)
         self.assertRegex(self.site.run("cluster", "check", "--data", eu.data).stdout,
                          r"^healthy: .*\nwarning: this server has not exported")
         shows("hearth_export_success_timestamp_seconds 0\n")
@@ -83,9 +82,11 @@ class ExportTest(ExportCase):
         self.assertRegex(admin(eu.data, "/metrics")[1], r"\nhearth_export_success_\w+ [1-9]")
 
         other = self.directories[1]
-        wait_for("no warning while eu exports", lambda: not self.checked(other)["warnings"])
+        wait_for("no warning while eu exports", lambda: not self.checked(other)["warnings"],
+                 pause=0.3)
         (eu.data / "last_export").unlink()
-        wait_for("a warning once nobody exports", lambda: self.checked(other)["warnings"])
+        wait_for("a warning once nobody exports", lambda: self.checked(other)["warnings"],
+                 pause=0.3)
 
     def check_refusals(self, node):
         self.assertIn("make it, or mount it", self.export(node, NOT_FOUND))

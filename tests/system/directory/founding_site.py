@@ -1,6 +1,5 @@
 """A cluster that is founded by hand, with a process for each node."""
 
-import http.client
 import json
 import os
 import pathlib
@@ -11,7 +10,8 @@ import tempfile
 import unittest
 
 from cluster import ALBUM, PROGRAM, free_port, wait_for
-from harness import OK
+from harness import OK, plain_request
+from servers.admin_port import admin
 from suite import PATIENCE
 
 ESTABLISHED = "01"
@@ -26,6 +26,8 @@ class Node:
         self.data = self.place / "data"
         self.log_file = self.place / "log"
         self.control, self.streams = free_port(), free_port()
+        self.places = ("--data", self.data, "--cluster", self.place / "cluster.toml",
+                       "--node-list", self.place / "node_list")
         self.process = None
         self.known_id = None
         self.place.mkdir()
@@ -41,8 +43,7 @@ class Node:
 
     def id(self):
         if not self.known_id:
-            shown = self.site.run("node", "status", "--data", self.data, "--json")
-            self.known_id = json.loads(shown.stdout)["id"]
+            self.known_id = self.site.ask("node", "status", "--data", self.data)["id"]
         return self.known_id
 
     def take_files(self):
@@ -52,9 +53,7 @@ class Node:
             os.rename(self.place / f"{file}.new", self.place / file)
 
     def command(self, *more):
-        command = [PROGRAM, self.role, "--data", self.data, "--admin", "127.0.0.1:0",
-                   "--cluster", self.place / "cluster.toml",
-                   "--node-list", self.place / "node_list", *more]
+        command = [PROGRAM, self.role, *self.places, "--admin", "127.0.0.1:0", *more]
         if self.role in ("directory", "super-peer"):
             command += ["--listen", f"127.0.0.1:{self.control}", "--region", self.region]
         if self.role == "super-peer":
@@ -69,8 +68,7 @@ class Node:
 
     def refused(self, *more):
         """Starts it, and waits for it to end. Exit code, and the line that says why."""
-        ended = subprocess.run(self.command(*more), env=self.site.environment, timeout=PATIENCE,
-                               capture_output=True, check=False, text=True)
+        ended = self.site.attempt(*self.command(*more)[1:])
         lines = [line for line in ended.stderr.splitlines() if line.startswith("hearth: ")]
         return ended.returncode, "\n".join(lines)
 
@@ -85,6 +83,11 @@ class Node:
         if self.process and self.process.poll() is None:
             self.process.terminate()
             self.process.wait(timeout=PATIENCE)
+
+    def kill(self):
+        if self.process:
+            self.process.kill()
+            self.process.wait()
 
     def is_connected_to(self, other):
         """Whether the process holds a control connection to the super-peer `other`."""
@@ -104,11 +107,7 @@ class Node:
 
     def metric(self, name):
         """The sum over the labels of `name`."""
-        host, port = (self.data / "admin").read_text().rsplit(":", 1)
-        connection = http.client.HTTPConnection(host, int(port), timeout=PATIENCE)
-        connection.request("GET", "/metrics")
-        text = connection.getresponse().read().decode()
-        connection.close()
+        text = admin(self.data, "/metrics")[1]
         return sum(float(line.rsplit(" ", 1)[1]) for line in text.splitlines()
                    if re.match(name + r"[{ ]", line))
 
@@ -127,10 +126,13 @@ class FoundedCluster:
                             "XDG_CONFIG_HOME": str(self.work / "config")}
         self.nodes = []
 
+    def attempt(self, *arguments):
+        return subprocess.run([PROGRAM, *map(str, arguments)], env=self.environment,
+                              timeout=PATIENCE, capture_output=True, stdin=subprocess.DEVNULL,
+                              check=False, text=True)
+
     def run(self, *arguments, code=OK):
-        ended = subprocess.run([PROGRAM, *map(str, arguments)], env=self.environment,
-                               timeout=PATIENCE, capture_output=True, stdin=subprocess.DEVNULL,
-                               check=False, text=True)
+        ended = self.attempt(*arguments)
         if ended.returncode != code:
             raise AssertionError(f"{arguments}: {ended.returncode} {ended.stdout}{ended.stderr}")
         return ended
@@ -145,9 +147,19 @@ class FoundedCluster:
                         "--cluster", self.root / "cluster.toml", "--out", self.root / "node_list",
                         code=code)
 
+    def ask(self, *arguments, code=OK):
+        return json.loads(self.run(*arguments, "--json", code=code).stdout)
+
     def listed(self):
-        shown = self.run("cluster", "nodes", self.root / "node_list", "--json")
-        return json.loads(shown.stdout)
+        return self.ask("cluster", "nodes", self.root / "node_list")
+
+    def start(self, nodes):
+        """Starts the nodes together, with the newest files, and waits until each is ready."""
+        for node in nodes:
+            node.take_files()
+            node.start()
+        for node in nodes:
+            node.ready()
 
     def close(self):
         for node in self.nodes:
@@ -155,12 +167,64 @@ class FoundedCluster:
         shutil.rmtree(self.work, ignore_errors=True)
 
 
-class FoundingCase(unittest.TestCase):
-    """One cluster: three directories, two super-peers, a household with a home and a gateway."""
+class SiteCase(unittest.TestCase):
+    """Each case has a `site` that is not founded yet."""
 
     def setUp(self):
         self.site = FoundedCluster()
         self.addCleanup(self.site.close)
+
+    def is_healthy(self, node):
+        return self.site.attempt("cluster", "check", "--data", node.data).returncode == OK
+
+    def wait_until_healthy(self, node):
+        wait_for("a healthy cluster", lambda: self.is_healthy(node), pause=0.5)
+
+
+class DirectoriesCase(SiteCase):
+    """A cluster of directories only, and persons who each have a device and an account."""
+
+    def found(self, name, *regions):
+        self.site.run("cluster", "init", name, "--out", self.site.root)
+        self.directories = [self.site.node("directory", f"directory-{region}", region)
+                            for region in regions]
+        self.blocks = [node.block() for node in self.directories]
+        self.site.sign(self.blocks)
+        self.site.start(self.directories)
+        self.people = {}  # By the names of their accounts, acknowledged or not.
+
+    def as_person(self, name, *arguments):
+        """Runs a command with the files that there are now."""
+        if name not in self.people:
+            self.people[name] = self.site.node("client", name)
+        self.people[name].take_files()
+        return self.site.attempt(*arguments, *self.people[name].places)
+
+    def create(self, name, *codes):
+        ended = self.as_person(name, "account", "create", name,
+                               "--recovery-key-file", self.site.work / f"{name}.recovery")
+        self.assertIn(ended.returncode, codes or [OK], ended.stderr)
+
+    def status(self, node):
+        return self.site.ask("cluster", "status", "--data", node.data)
+
+    def leads_alone(self, node):
+        return all(group["leader"] == node.id() and group["voters"] == 1
+                   for group in self.status(node)["groups"])
+
+
+class FoundingCase(SiteCase):
+    """One cluster: three directories, two super-peers, a household with a home and a gateway."""
+
+    def setUp(self):
+        super().setUp()
+        self.found()
+        self.person = self.site.node("client", "person")
+        self.home = self.site.node("home", "attic")
+        self.gateway = self.site.node("gateway", "desk")
+        self.http = free_port()
+
+    def found(self):
         self.site.run("cluster", "init", "hand-made", "--out", self.site.root)
         self.directories = [self.site.node("directory", f"directory-{region}", region)
                             for region in ("eu", "us", "ap")]
@@ -169,22 +233,9 @@ class FoundingCase(unittest.TestCase):
         self.service = [*self.directories, self.kept, self.stolen]
         self.blocks = {node: node.block() for node in self.service}
         self.first = self.site.sign(self.blocks.values())
-        self.person = self.site.node("client", "person")
-        self.home = self.site.node("home", "attic")
-        self.gateway = self.site.node("gateway", "desk")
-        self.http = free_port()
-
-    def start_service(self):
-        for node in self.service:
-            node.take_files()
-            node.start()
-        for node in self.service:
-            node.ready()
 
     def as_person(self, *arguments):
-        return self.site.run(*arguments, "--data", self.person.data,
-                             "--cluster", self.person.place / "cluster.toml",
-                             "--node-list", self.person.place / "node_list")
+        return self.site.run(*arguments, *self.person.places)
 
     def admit(self, node, *more):
         node.take_files()
@@ -201,13 +252,8 @@ class FoundingCase(unittest.TestCase):
         self.admit(self.gateway, "--http", f"127.0.0.1:{self.http}")
 
     def api(self, path):
-        connection = http.client.HTTPConnection("127.0.0.1", self.http, timeout=PATIENCE)
         token = (self.gateway.data / "token").read_text().strip()
-        connection.request("GET", path, headers={"Authorization": f"Bearer {token}"})
-        answer = connection.getresponse()
-        body = answer.read()
-        connection.close()
-        return answer.status, body
+        return plain_request(self.http, path, {"Authorization": f"Bearer {token}"})[::2]
 
     def plays(self):
         """Whether the smallest piece of the library comes whole through a super-peer."""

@@ -3,19 +3,18 @@
 import re
 import shutil
 import stat
-import subprocess
 import time
 import unittest
 
-from cluster import PROGRAM, alive, wait_for
+from cluster import alive, wait_for
 from directory.founding_site import FoundingCase
-from harness import AUTH, CONFLICT, DEGRADED, OK, USAGE
+from harness import AUTH, CONFLICT, DEGRADED, USAGE
 from suite import PATIENCE, long_only
 
 
 class FoundingTest(FoundingCase):
     def test_lists_are_followed_and_the_struck_are_out(self):
-        self.start_service()
+        self.site.start(self.service)
         self.check_founded()
         self.make_household()
         for super_peer in (self.kept, self.stolen):
@@ -54,6 +53,11 @@ class FoundingTest(FoundingCase):
         self.assertEqual([node.process.pid for node in running if alive(node.process.pid)], pids)
         self.check_no_way_back()
 
+    def assert_refused(self, node, expected, words):
+        code, why = node.refused()
+        self.assertEqual(code, expected, why)
+        self.assertIn(words, why)
+
     def check_founded(self):
         self.assertIn("the founders", self.first.stdout)
         for file in ("root-1.key", "root-2.key"):
@@ -61,7 +65,7 @@ class FoundingTest(FoundingCase):
         again = self.site.run("cluster", "init", "hand-made", "--out", self.site.root,
                               code=CONFLICT)
         self.assertIn("already there", again.stderr)
-        self.wait_until_healthy()
+        self.wait_until_healthy(self.directories[0])
         listed = self.site.listed()
         self.assertEqual((listed["cluster"], listed["serial"]), ("hand-made", 1))
         self.assertEqual([node["id"] for node in listed["nodes"]],
@@ -72,12 +76,6 @@ class FoundingTest(FoundingCase):
         self.site.run("cluster", "nodes", self.site.work / "short",
                       "--cluster", self.site.root / "cluster.toml", code=DEGRADED)
 
-    def wait_until_healthy(self):
-        wait_for("a healthy cluster", lambda: subprocess.run(
-            [PROGRAM, "cluster", "check", "--data", self.directories[0].data],
-            env=self.site.environment, capture_output=True, check=False).returncode == OK,
-            pause=0.5)
-
     def copy_without_founders(self):
         text = (self.site.root / "cluster.toml").read_text()
         path = self.site.work / "unfounded.toml"
@@ -87,64 +85,49 @@ class FoundingTest(FoundingCase):
     def check_struck(self):
         """The stolen node, once it sees the newer list; then it does not start any more."""
         old_list = (self.stolen.place / "node_list").read_bytes()
-        wait_for("the struck one to say so", lambda: "omits this node" in subprocess.run(
-            [PROGRAM, "node", "status", "--data", self.stolen.data], env=self.site.environment,
-            capture_output=True, check=False, text=True).stdout, pause=0.3)
+        wait_for("the struck one to say so", lambda: "omits this node" in self.site.attempt(
+            "node", "status", "--data", self.stolen.data).stdout, pause=0.3)
         self.stolen.take_files()
         self.assertEqual(self.stolen.process.wait(timeout=PATIENCE), AUTH)
         self.assertIn("it was struck", self.stolen.log())
-        code, why = self.stolen.refused()
-        self.assertEqual(code, AUTH)
-        self.assertIn("does not list this node", why)
+        self.assert_refused(self.stolen, AUTH, "does not list this node")
         (self.stolen.place / "node_list").write_bytes(old_list)
-        code, why = self.stolen.refused()
-        self.assertEqual(code, USAGE)
-        self.assertIn("has followed 2 already", why)
+        self.assert_refused(self.stolen, USAGE, "has followed 2 already")
 
     def check_no_way_back(self):
         """Files of another time or another cluster, and folders of another role."""
         directory = self.directories[2]
         directory.stop()
         directory.region = "us"
-        code, why = directory.refused()
-        self.assertEqual(code, USAGE)
-        self.assertIn("the node list has it in ap", why)
+        self.assert_refused(directory, USAGE, "the node list has it in ap")
         directory.region = "ap"
         other = self.site.work / "other"
         self.site.run("cluster", "init", "other", "--out", other)
         shutil.copy(other / "cluster.toml", directory.place / "cluster.toml")
-        code, why = directory.refused()
-        self.assertEqual(code, AUTH)
-        self.assertIn("no root key of the cluster other has signed it", why)
+        self.assert_refused(directory, AUTH, "no root key of the cluster other has signed it")
         self.site.run("cluster", "sign", self.site.root / "nodes.toml", "--root",
                       other / "root-1.key", "--cluster", other / "cluster.toml",
                       "--out", other / "node_list")
         for file in ("cluster.toml", "node_list"):
             shutil.copy(other / file, directory.place / file)
-        code, why = directory.refused()
-        self.assertEqual(code, CONFLICT)
-        self.assertIn("belongs to another cluster", why)
+        self.assert_refused(directory, CONFLICT, "belongs to another cluster")
         directory.take_files()
         shutil.copy(self.copy_without_founders(), directory.place / "cluster.toml")
-        code, why = directory.refused()
-        self.assertEqual(code, USAGE)
-        self.assertIn("names no founders", why)
+        self.assert_refused(directory, USAGE, "names no founders")
         self.site.sign([self.blocks[node] for node in self.directories[:2]] + [
             self.blocks[directory].replace('"directory"', '"super-peer"') +
             f'data = ["127.0.0.1:{directory.streams}"]\n'])
         directory.take_files()
-        code, why = directory.refused()
-        self.assertEqual(code, AUTH)
-        self.assertIn(f"this node, {directory.id()}, as a super-peer, not as a directory", why)
+        self.assert_refused(directory, AUTH,
+                            f"this node, {directory.id()}, as a super-peer, not as a directory")
         directory.role = "super-peer"
-        code, why = directory.refused()
-        self.assertEqual(code, CONFLICT)
-        self.assertIn("holds the data of a directory, not of a super-peer", why)
+        self.assert_refused(directory, CONFLICT,
+                            "holds the data of a directory, not of a super-peer")
 
     @long_only  # health_test.py replaces a directory too.
     def test_a_struck_directory_is_replaced(self):
-        self.start_service()
-        self.wait_until_healthy()
+        self.site.start(self.service)
+        self.wait_until_healthy(self.directories[0])
         lost = self.directories.pop()
         fresh = self.site.node("directory", "directory-ap-2", "ap")
         blocks = [block for node, block in self.blocks.items() if node is not lost]
@@ -158,10 +141,10 @@ class FoundingTest(FoundingCase):
         wait_for("the newest list", lambda: fresh.metric("hearth_node_list_serial") == 3)
         self.site.run("cluster", "member", "replace", lost.id(), fresh.id(),
                       "--data", self.directories[0].data)
-        self.wait_until_healthy()
+        self.wait_until_healthy(self.directories[0])
 
     def test_the_copy_of_a_node_ends_and_the_node_does_not_notice(self):
-        self.start_service()
+        self.site.start(self.service)
         copies = {}
         for node in (self.directories[2], self.kept):
             node.stop()
@@ -174,7 +157,7 @@ class FoundingTest(FoundingCase):
         for node in copies:
             node.ready()
         started = time.monotonic()
-        self.wait_until_healthy()
+        self.wait_until_healthy(self.directories[0])
         # Ages are told in seconds.
         wait_for("nodes that are older than their copies", lambda: time.monotonic() > started + 3)
         for node, copy in copies.items():
@@ -185,7 +168,7 @@ class FoundingTest(FoundingCase):
             self.assertTrue(alive(node.process.pid))
         refused = r'hearth_link_rejected_total\{reason="duplicate"\}'
         self.assertGreater(sum(node.metric(refused) for node in self.directories[:2]), 0)
-        self.wait_until_healthy()
+        self.wait_until_healthy(self.directories[0])
 
     def test_a_wrong_file_is_not_signed(self):
         listed = (self.site.root / "node_list").read_bytes()

@@ -1,20 +1,18 @@
 """Directories come and go while a client makes accounts: none that was acknowledged is lost."""
 
-import json
 import os
-import pathlib
-import shutil
 import subprocess
-import tempfile
 import unittest
 
 from cluster import ANY_REGIONS, FILMS, Cluster, wait_for
+from harness import Site
+from servers.supervisor import ask
 from suite import PATIENCE, long_only
 
 WRITER = os.environ["HEARTH_ACCOUNT_WRITER"]
 
 
-class CommandsCase(unittest.TestCase):
+class CommandsCase(Site):
     def expect(self, code, *arguments):
         ended = self.cluster.run("cluster", *arguments)
         self.assertEqual(ended.returncode, code, (arguments, ended.stdout, ended.stderr))
@@ -25,28 +23,20 @@ class CommandsCase(unittest.TestCase):
 class MembershipTest(CommandsCase):
 
     def setUp(self):
-        self.folder = pathlib.Path(tempfile.mkdtemp(prefix="hearth-members-"))
-        self.data = self.folder / "up"
+        self.data = self.work / "up"
         first = Cluster([FILMS], data=self.data).start()
         first.stop()  # The accounts have begun in three regions.
         first.close()
         self.cluster = Cluster([FILMS], data=self.data, regions="eu,us,ap,sa",
                                options=["--drills"]).start()
-
-    def tearDown(self):
-        self.cluster.close()
-        shutil.rmtree(self.folder, ignore_errors=True)
+        self.addCleanup(self.cluster.close)
 
     def order(self, order):
         self.assertEqual(self.cluster.order(order), {"ok": True})
 
-    def status(self):
-        ended = self.cluster.run("cluster", "status", "--json")
-        self.assertEqual(ended.returncode, 0, ended.stderr)
-        return json.loads(ended.stdout)
-
     def directory(self, region):
-        return next(each for each in self.status()["directories"] if each["region"] == region)
+        directories = ask(self.cluster, "cluster", "status")["directories"]
+        return next(each for each in directories if each["region"] == region)
 
     def begin_writing(self, prefix):
         return subprocess.Popen([WRITER, self.data, "write", prefix], stdin=subprocess.PIPE,

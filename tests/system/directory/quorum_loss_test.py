@@ -2,81 +2,34 @@
 
 import json
 import shutil
-import subprocess
 import unittest
 
-from cluster import PROGRAM, wait_for
-from directory.founding_site import FoundedCluster
-from harness import CONFLICT, OK, USAGE
-from suite import PATIENCE
+from cluster import wait_for
+from directory.founding_site import DirectoriesCase
+from harness import CONFLICT, OK, TRY_AGAIN, UNREACHABLE, USAGE
 
-UNREACHABLE, TRY_AGAIN = 6, 75
 CLUSTER = "quorum-loss"
 
 
-class QuorumLossTest(unittest.TestCase):
+class QuorumLossTest(DirectoriesCase):
 
     def setUp(self):
-        self.site = FoundedCluster()
-        self.addCleanup(self.site.close)
-        self.site.run("cluster", "init", CLUSTER, "--out", self.site.root)
-        self.directories = [self.site.node("directory", f"directory-{region}", region)
-                            for region in ("eu", "us", "ap")]
+        super().setUp()
+        self.found(CLUSTER, "eu", "us", "ap")
         self.left = self.directories[2]
-        self.people = {}  # By the names of their accounts, acknowledged or not.
-        blocks = [node.block() for node in self.directories]
-        self.left_block = blocks[2]
-        self.site.sign(blocks)
-        for node in self.directories:
-            node.take_files()
-            node.start()
-        for node in self.directories:
-            node.ready()
 
     # ---- what people and operators do ----
-
-    def as_person(self, name, *arguments):
-        """With the files that there are now. Each person has a device, and an account."""
-        if name not in self.people:
-            self.people[name] = self.site.node("client", name)
-        person = self.people[name]
-        person.take_files()
-        command = [PROGRAM, *arguments, "--data", person.data,
-                   "--cluster", person.place / "cluster.toml",
-                   "--node-list", person.place / "node_list"]
-        return subprocess.run([*map(str, command)], env=self.site.environment, timeout=PATIENCE,
-                              capture_output=True, stdin=subprocess.DEVNULL, check=False, text=True)
-
-    def create(self, name, *codes):
-        ended = self.as_person(name, "account", "create", name,
-                               "--recovery-key-file", self.site.work / f"{name}.recovery")
-        self.assertIn(ended.returncode, codes or [OK], ended.stderr)
 
     def check_accounts(self, *names):
         for name in names:
             self.assertIn(name, self.as_person(name, "account", "show").stdout)
 
-    def recover(self, *more, code=OK, data=None):
-        place = self.left.place
-        return self.site.run("cluster", "recover", "--data", data or self.left.data,
-                             "--cluster", place / "cluster.toml",
-                             "--node-list", place / "node_list", *more, code=code)
-
-    def status(self, node):
-        return json.loads(self.site.run("cluster", "status", "--json", "--data", node.data).stdout)
-
-    def wait_until_healthy(self, node):
-        wait_for("a healthy cluster", lambda: subprocess.run(
-            [PROGRAM, "cluster", "check", "--data", node.data], env=self.site.environment,
-            capture_output=True, check=False).returncode == OK, pause=0.5)
+    def recover(self, *more, code=OK):
+        return self.site.run("cluster", "recover", *self.left.places, *more, code=code)
 
     def is_caught_up(self):
         directories = self.status(self.left)["directories"]
         return all(each["lag"] == 0 for each in directories)
-
-    def leads_alone(self):
-        groups = self.status(self.left)["groups"]
-        return all(group["leader"] == self.left.id() and group["voters"] == 1 for group in groups)
 
     def terms(self):
         return [directory["term"] for group in self.status(self.left)["groups"]
@@ -112,24 +65,22 @@ class QuorumLossTest(unittest.TestCase):
 
         fresh = [self.site.node("directory", f"directory-{region}-2", region)
                  for region in ("eu", "us")]
-        self.site.sign([self.left_block, *(node.block() for node in fresh)])
+        self.site.sign([self.blocks[2], *(node.block() for node in fresh)])
         old_list = (self.left.place / "node_list").read_bytes()
         self.left.take_files()
         self.check_recovery()
         self.start_again()
-        wait_for("it to lead alone", self.leads_alone, pause=0.5)
+        wait_for("it to lead alone", lambda: self.leads_alone(self.left), pause=0.5)
         self.check_accounts("ann", "bob")
         self.create("dan")
         self.check_turned_up(turned_up, old_list)
 
         for node in fresh:
-            node.take_files()
-            node.start().ready()
+            self.site.start([node])
             self.site.run("cluster", "member", "add", node.id(), "--data", self.left.data)
         self.wait_until_healthy(self.left)
         self.create("eve")
-        self.left.process.kill()
-        self.left.process.wait()
+        self.left.kill()
         wait_for("the new ones to lead",
                  lambda: all(group["leader"] in [node.id() for node in fresh]
                              for group in self.status(fresh[0])["groups"]), pause=0.5)
@@ -174,7 +125,7 @@ class QuorumLossTest(unittest.TestCase):
         before = self.left.rejected()
         lost.start()
         wait_for("it to be turned away", lambda: self.left.rejected() > before + 1)
-        self.assertTrue(self.leads_alone())
+        self.assertTrue(self.leads_alone(self.left))
         self.assertEqual(self.terms(), terms)
         lost.stop()
         self.left.stop()
@@ -182,7 +133,7 @@ class QuorumLossTest(unittest.TestCase):
         self.start_again()
         self.assertIn("older than the list in the data folder", self.left.log())
         self.assertEqual(self.left.metric("hearth_node_list_serial"), 2)
-        wait_for("it to lead alone", self.leads_alone, pause=0.5)
+        wait_for("it to lead alone", lambda: self.leads_alone(self.left), pause=0.5)
 
 
 if __name__ == "__main__":

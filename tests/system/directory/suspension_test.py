@@ -3,14 +3,12 @@
 import contextlib
 import http.client
 import json
-import pathlib
-import tempfile
 import threading
 import unittest
-import urllib.parse
 
-from cluster import Cluster, EdgeCluster, https_connection, padded_film, timed, wait_for
-from people import AUTH, NOT_FOUND, OK, Person, Waiting
+from cluster import EdgeCluster, https_connection, timed, wait_for
+from people import AUTH, NOT_FOUND, OK, Person
+from relay.streaming import film_folder, pair_gateway, path_of
 from suite import PATIENCE
 
 FILM_MIB = 96
@@ -47,27 +45,14 @@ class SuspensionTest(unittest.TestCase):
     """The account demo has the home, a gateway and a browser. Bob's gateway is its guest."""
 
     def setUp(self):
-        self.work = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory(prefix="hearth-")))
-        (self.work / "media").mkdir()
-        padded_film(self.work / "media/Big.mp4", FILM_MIB)
-        self.cluster = cluster = EdgeCluster([self.work / "media"])
+        self.cluster = cluster = EdgeCluster([film_folder(self, FILM_MIB)])
         self.addCleanup(cluster.close)
         cluster.start().scanned(1)
         self.home, self.item = cluster.home()["id"], cluster.media_items()[0]
         self.browser = cluster.sign_in()
-        bob = Person(cluster, self.work, "bob")
+        bob = Person(cluster, cluster.work, "bob")
         bob.create("bob", "laptop")
-        self.guest = Cluster([])
-        self.addCleanup(self.guest.close)
-        gateway = Person(cluster, self.work, "gateway")
-        waiting = Waiting(gateway.command("gateway", "--pair", "--admin", "127.0.0.1:0", "--http",
-                                          f"127.0.0.1:{self.guest.port}"),
-                          self.guest.environment, self.work / "gateway.log")
-        self.addCleanup(waiting.end)
-        bob.json("pair", waiting.code, "--yes")
-        wait_for("Bob's gateway", lambda: "node.ready" in waiting.log.read_text())
-        self.guest.ready_file.write_text(
-            json.dumps({"token": (gateway.data / "token").read_text().strip()}))
+        self.guest = pair_gateway(self, cluster, bob)
         share = {"home": self.home, "account": cluster.api("accounts/bob")["id"],
                  "everything": True}
         self.assertLess(cluster.request("/api/v1/shares", method="POST", body=json.dumps(share))[0],
@@ -86,8 +71,7 @@ class SuspensionTest(unittest.TestCase):
 
     def viewer_at(self, gateway):
         url = gateway.api(f"homes/{self.home}/items/{self.item['id']}")["mediaUrl"]
-        return Viewer(gateway.connection(), urllib.parse.urlsplit(url)._replace(
-            scheme="", netloc="").geturl())
+        return Viewer(gateway.connection(), path_of(url))
 
     def edge_url(self):
         """The film's URL for the browser, or None if the edge lets nobody through."""
@@ -124,7 +108,7 @@ class SuspensionTest(unittest.TestCase):
         with timed("suspension.cut_off_s", BOUND_S):
             wait_for("the end of all streams", lambda: self.has_settled(2, 0), pause=0.2)
         self.assertIsNone(self.edge_url())
-        refused = self.cluster.run("get", self.item["id"], "-o", self.work / "film")
+        refused = self.cluster.run("get", self.item["id"], "-o", self.cluster.work / "film")
         self.assertEqual(refused.returncode, AUTH, refused.stderr)
         self.assertIn(b"suspended", refused.stderr)
         self.assertTrue(self.cluster.api("account/usage")["suspended"])

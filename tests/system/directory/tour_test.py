@@ -2,24 +2,20 @@
 
 import json
 import os
-import pathlib
-import shutil
 import socket
 import subprocess
-import tempfile
 import unittest
 
 from cluster import FILMS, MEDIA, PROGRAM, Cluster, wait_for
+from harness import Site
 from people import AUTH, CONFLICT, NOT_FOUND, OK, USAGE, Waiting
 from suite import PATIENCE
 
 FILM = "Films/Colours in Motion"
 
 
-class TourTest(unittest.TestCase):
+class TourTest(Site):
     def setUp(self):
-        self.work = pathlib.Path(tempfile.mkdtemp(prefix="hearth-tour-"))
-        self.addCleanup(shutil.rmtree, self.work, ignore_errors=True)
         cluster = Cluster([FILMS], data=self.work / "data/hearth/up", regions="eu")
         self.addCleanup(cluster.close)
         self.environment = cluster.environment

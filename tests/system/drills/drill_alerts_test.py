@@ -2,12 +2,11 @@
 
 import json
 import os
-import pathlib
 import subprocess
-import tempfile
 import unittest
 
 from cluster import PROGRAM
+from harness import Site
 from suite import PATIENCE, sweep
 
 OUTAGES = {"edges-without-dns": "HearthNoEdge", "superpeers-all-drained": "HearthNoSuperPeer",
@@ -27,7 +26,7 @@ method = [{{ at = "20s", fault = "region.drain", region = "us", for = "3m" }},
 """
 
 
-class AlertsTest(unittest.TestCase):
+class AlertsTest(Site):
     def play(self, *arguments, code=0, environment=None):
         done = subprocess.run([PROGRAM, "drill", "run", *arguments, "--seeds", "1", "--json"],
                               capture_output=True, text=True, timeout=PATIENCE, env=environment,
@@ -51,7 +50,7 @@ class AlertsTest(unittest.TestCase):
         self.assertEqual(report["story"][0], "The run failed: no critical alert fired in time.")
 
     def test_routine_work_wakes_nobody_by_day_or_by_night(self):
-        file = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory())) / "quiet.toml"
+        file = self.work / "quiet.toml"
         for workload in "browsers_per_s = 3, commands_per_s = 1", "":
             file.write_text(QUIET.format(workload=workload))
             self.assertEqual(self.play(file)["runs"][0]["alerts"], [])

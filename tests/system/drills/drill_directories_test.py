@@ -1,10 +1,10 @@
 """Directories die under commands that change accounts: nothing that was acknowledged is lost."""
 
-import json
 import unittest
 
 from cluster import FILMS, Cluster, measured, wait_for
 from drills.drill_site import NONE_MISSED, LiveTest, drill_text
+from servers.supervisor import ask
 from suite import PATIENCE, long_only, sweep
 
 
@@ -30,9 +30,8 @@ class FailoverTest(LiveTest):
 
     def voters(self):
         """Of all groups."""
-        ended = self.cluster.run("cluster", "status", "--json")
-        self.assertEqual(ended.returncode, 0, ended.stderr)
-        return {each["id"] for each in json.loads(ended.stdout)["directories"] if each["votes"]}
+        directories = ask(self.cluster, "cluster", "status")["directories"]
+        return {each["id"] for each in directories if each["votes"]}
 
     @long_only  # It takes half a minute. The SupervisorOrders unit tests have this order.
     def test_a_directory_is_replaced(self):
@@ -64,15 +63,11 @@ class TwoInARegionTest(unittest.TestCase):
     def setUp(self):
         self.cluster = Cluster([FILMS], regions="eu,us",
                                options=["--drills", "--directories", "2"]).start()
-
-    def tearDown(self):
-        self.cluster.close()
+        self.addCleanup(self.cluster.close)
 
     def leader(self):
         """Of the first group: id and region; nothing while nobody leads."""
-        ended = self.cluster.run("cluster", "status", "--json")
-        self.assertEqual(ended.returncode, 0, ended.stderr)
-        status = json.loads(ended.stdout)
+        status = ask(self.cluster, "cluster", "status")
         leader = status["groups"][0]["leader"]
         return next(((each["id"], each["region"]) for each in status["directories"]
                      if each["id"] == leader), None)

@@ -28,8 +28,7 @@ class InitTest(ServeSite):
 
     def three_servers(self):
         """By their hosts. Only the first has an edge."""
-        self.server.stop()
-        self.server.start("serve", "--domain", DOMAIN, "--edge-port", "21443", until="hearth://")
+        self.server.serve_and_invite("--domain", DOMAIN, "--edge-port", "21443")
         servers = {"localhost": self.server}
         for number in (2, 3):
             host = f"127.0.0.{number}"
@@ -108,7 +107,7 @@ class InitTest(ServeSite):
             recover = ("cluster", "recover", "--root", self.server.data / "root-1.key")
             name = re.match(r"cluster (\S+),", self.server.operate(*recover, "--dry-run"))[1]
             self.server.operate(*recover, "--yes-lose", name)
-            self.server.start("serve", until="Hearth serves")
+            self.server.serve()
 
         out, report = self.observe(gateway, "lose-majority.toml", lose_and_recover)
         self.assertRegex(out, "saw an outage from .* Planned, but not seen: .* cluster.recover at")

@@ -8,6 +8,7 @@ import subprocess
 import unittest
 
 from cluster import FILMS, MEDIA, PROGRAM, Cluster, media_files
+from servers.supervisor import states_of
 from suite import PATIENCE, sweep
 
 PAGE = pathlib.Path(__file__).parents[3] / "docs" / "drills" / "live.md"
@@ -39,14 +40,11 @@ class LiveTest(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
         media = sweep(cls.quick_media, MEDIA)
-        cls.cluster = Cluster([media], regions=cls.regions, options=cls.options).start()
-        cls.cluster.scanned(len(media_files(media)))
+        cls.cluster = Cluster([media], regions=cls.regions, options=cls.options)
+        cls.addClassCleanup(cls.cluster.close)
+        cls.cluster.start().scanned(len(media_files(media)))
         for drill in DRILLS.glob("*.toml"):
             (cls.cluster.work / drill.name).write_text(drill_text(drill.stem))
-
-    @classmethod
-    def tearDownClass(cls):
-        cls.cluster.close()
 
     def hearth(self, command):
         """A command line as the page writes it, in the cluster's folder."""
@@ -76,8 +74,7 @@ class LiveTest(unittest.TestCase):
         return run
 
     def states(self):
-        processes = self.cluster.order({"order": "status"})["processes"]
-        return {process["name"]: process["state"] for process in processes}
+        return states_of(self.cluster)
 
     def all_serve(self):
         return set(self.states().values()) == {"serving"}

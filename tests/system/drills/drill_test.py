@@ -4,7 +4,7 @@ import json
 import signal
 import unittest
 
-from cluster import FILMS, Cluster, measured, wait_for
+from cluster import measured, wait_for
 from drills.drill_site import DRILLS, NONE_MISSED, PAGE, LiveTest, commands_of_the_page, drill_text
 from suite import PATIENCE, long_only
 
@@ -87,20 +87,6 @@ class DrillTest(LiveTest):
             self.assertEqual((code, out), (2, ""), command)
             self.assertIn(line, err)
             self.assertEqual(err.count("\n"), 1, err)
-
-
-class CarefulTest(unittest.TestCase):
-    def test_a_cluster_takes_no_orders_unless_it_was_told_to(self):
-        cluster = Cluster([FILMS], regions="eu").start()
-        try:
-            self.assertFalse((cluster.data / "drills.sock").exists())
-            (cluster.work / "stumble.toml").write_text(drill_text())
-            ran = cluster.run("drill", "run", cluster.work / "stumble.toml", "--on", cluster.data,
-                              "--yes")
-            self.assertEqual(ran.returncode, 2)
-            self.assertIn(b"hearth up --drills", ran.stderr)
-        finally:
-            cluster.close()
 
 
 if __name__ == "__main__":

@@ -6,20 +6,19 @@ import json
 import os
 import pathlib
 import re
-import shutil
 import signal
 import subprocess
-import tempfile
 import threading
 import time
 import unittest
-import urllib.request
 
 from clocks import Clocks
 from cluster import PROGRAM, Cluster, free_port, measured, wait_for
+from harness import CONFLICT, DEGRADED, UNREACHABLE, USAGE, Site
+from servers.admin_port import admin
 from suite import PATIENCE
 
-USAGE, CONFLICT, UNREACHABLE, DEGRADED, INTERRUPTED = 2, 4, 6, 7, 130
+INTERRUPTED = 130
 ENROLMENT_BUDGET_S = 20
 STARVED_S = 2  # A generator tells of a lag from 1 s on.
 QUICK = ("--stream-size", "100kB", "--stream-rate", "1MB", "--pause", "0")
@@ -68,15 +67,13 @@ class LeakingServer(http.server.BaseHTTPRequestHandler):
 
 
 def metric(process, name):
-    with urllib.request.urlopen(f"http://{process['admin']}/metrics") as answer:
-        found = re.search(f"^{re.escape(name)} (.*)$", answer.read().decode(), re.MULTILINE)
+    text = admin(pathlib.Path(process["data"]), "/metrics")[1]
+    found = re.search(f"^{re.escape(name)} (.*)$", text, re.MULTILINE)
     return float(found[1]) if found else 0
 
 
-class StressCase(unittest.TestCase):
+class StressCase(Site):
     def setUp(self):
-        self.work = pathlib.Path(tempfile.mkdtemp(prefix="hearth-stress-"))
-        self.addCleanup(shutil.rmtree, self.work, ignore_errors=True)
         self.environment = {**os.environ, "XDG_RUNTIME_DIR": str(self.work / "run"),
                             "XDG_CONFIG_HOME": str(self.work / "config"),
                             "XDG_DATA_HOME": str(self.work / "share")}

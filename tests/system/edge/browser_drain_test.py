@@ -5,10 +5,12 @@ import json
 import subprocess
 import unittest
 
-from cluster import https_connection, in_background, padded_film, wait_for
+from cluster import https_connection, in_background, settle, wait_for
 from edge.edge_cluster import EdgeTest, start_ca
-from harness import Machine
+from relay.streaming import film_folder
 from servers.fleet_site import LINGER_S, FleetCase
+from servers.host import Host
+from servers.supervisor import ask
 from suite import PATIENCE, long_only
 
 FILM_MIB = 32  # More than all buffers on the way hold.
@@ -67,10 +69,7 @@ class SuperPeerTest(EdgeTest):
         return Download(self, self.cluster.edge, self.browser, version, self.film_url())
 
     def node(self, *arguments):
-        ended = self.cluster.run("node", *arguments, "--json", "--data",
-                                 self.cluster.data / RELAYS[0])
-        self.assertEqual(ended.returncode, 0, ended.stderr)
-        return json.loads(ended.stdout)
+        return ask(self.cluster, "node", *arguments, "--data", self.cluster.data / RELAYS[0])
 
     @contextlib.contextmanager
     def only_the_first_super_peer(self):
@@ -114,7 +113,7 @@ class SuperPeerTest(EdgeTest):
 @long_only  # An edge lingers for 15 s.
 class EdgeSigtermTest(FleetCase):
     def machine(self, name):
-        machine = Machine(self.site.work / name)
+        machine = Host(self.site.work / name)
         self.addCleanup(machine.stop)
         return machine
 
@@ -125,12 +124,11 @@ class EdgeSigtermTest(FleetCase):
             return status["state"] == "ready" and status["url"]
 
         root, acme = start_ca(self.machine("ca"), port)
-        home = self.machine("home")
-        home.start("home", "--join", self.site.root / "invitation", "--account", "ann", "--media",
-                   media, "--admin", "127.0.0.1:0", "--https", *acme, until="node.ready")
+        self.home = home = self.machine("home").start_home(self.site.root / "invitation",
+                                                           "--https", *acme, media=media)
         edge = {"url": wait_for("the certificate", url, pause=PAUSE_S),
                 "address": f"127.0.0.1:{port}", "ca": root}
-        invitation = json.loads(home.run("login", "invite", "--json"))["url"].rsplit("/", 1)[1]
+        invitation = home.ask("login", "invite")["url"].rsplit("/", 1)[1]
         page = {"Hearth-Page": "1", "Origin": edge["url"], "Content-Type": "application/json"}
         with contextlib.closing(https_connection(**edge)) as link:
             link.request("POST", "/api/v1/session",
@@ -148,11 +146,11 @@ class EdgeSigtermTest(FleetCase):
         member = self.member("edge", role="edge")
         member.flags[member.flags.index("homes.test")] += f":{member.control}"
         member.start(*member.flags, "--drain-time", "24h").ready()
-        (self.site.work / "media").mkdir()
-        film = padded_film(self.site.work / "media/Big.mp4", FILM_MIB)
+        film = film_folder(self, FILM_MIB) / "Big.mp4"
         edge, browser = self.start_home(film.parent, member.control)
-        search = f"homes/{api('homes')['homes'][0]['id']}/search?q=colours"
-        url = wait_for("the film", lambda: api(search)["items"], pause=PAUSE_S)[0]["mediaUrl"]
+        base = f"homes/{api('homes')['homes'][0]['id']}"
+        settle(lambda: api(f"{base}/scan"), gauge=self.home.work_pending)
+        url = api(f"{base}/search?q=colours")["items"][0]["mediaUrl"]
 
         idle = idle_connection(self, edge, browser)
         download = Download(self, edge, browser, "--http2", url)

@@ -6,12 +6,12 @@ import pathlib
 import socket
 import ssl
 import subprocess
-import tempfile
-import unittest
 import urllib.parse
 
 from clocks import Clocks
 from cluster import EdgeCluster, alive, free_port, padded_film, wait_for
+from harness import Site
+from servers.supervisor import states_of
 from suite import PATIENCE
 
 ALERT, HANDSHAKE = 21, 22
@@ -64,16 +64,15 @@ def start_ca(ca, edge_port):
                                           "--acme-ca", ca.data / "server.pem")
 
 
-class EdgeTest(unittest.TestCase):
+class EdgeTest(Site):
     """Starts one `hearth up --edge` for the tests of a class."""
 
     film_mib = 8
 
     @classmethod
     def setUpClass(cls):
-        folder = pathlib.Path(cls.enterClassContext(tempfile.TemporaryDirectory(prefix="hearth-")))
-        cls.film = padded_film(folder / "Big.mp4", cls.film_mib).read_bytes()
-        cls.cluster = EdgeCluster([folder], options=["--drills"])
+        cls.film = padded_film(cls.work / "Big.mp4", cls.film_mib).read_bytes()
+        cls.cluster = EdgeCluster([cls.work], options=["--drills"])
         cls.clocks = Clocks(cls.cluster.work)
         cls.cluster.environment.update(cls.clocks.environment)
         cls.addClassCleanup(cls.cluster.close)
@@ -95,10 +94,6 @@ class EdgeTest(unittest.TestCase):
 
     @contextlib.contextmanager
     def down(self, *names):
-        def states():
-            processes = self.cluster.order({"order": "status"})["processes"]
-            return {each["name"]: each["state"] for each in processes}
-
         before = self.cluster.ready
         for name in names:
             answer = self.cluster.order(
@@ -112,4 +107,4 @@ class EdgeTest(unittest.TestCase):
         finally:
             self.cluster.order({"order": "heal"})
             wait_for("the new ready file", lambda: self.cluster.ready != before)
-            self.assertEqual(set(states().values()), {"serving"})
+            self.assertEqual(set(states_of(self.cluster).values()), {"serving"})

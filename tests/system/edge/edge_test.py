@@ -14,7 +14,9 @@ import unittest
 from cluster import FILMS, PROGRAM, free_port, https_connection, measured, wait_for
 from edge.edge_cluster import (ALERT, HANDSHAKE, STRANGER, EdgeTest, client_hello, connect,
                                first_answer, start_ca)
-from harness import CONFLICT, NOT_FOUND, USAGE, Site
+from harness import CONFLICT, NOT_FOUND, USAGE
+from servers.host import HostSite
+from servers.supervisor import ask
 from suite import PATIENCE, long_only, sweep
 
 EDGE_WAITS_S = 3  # HeldBrowsers::expected_for. A home that restarts more slowly may be refused.
@@ -129,10 +131,8 @@ class FailureTest(EdgeTest):
 @long_only  # It waits for bills. The edge's unit tests have what is charged.
 class QuotaTest(EdgeTest):
     def quota(self, *limit):
-        ended = self.cluster.run("cluster", "quota", "demo", *limit, "--json", "--data",
-                                 self.cluster.one("directory", "eu")["data"])
-        self.assertEqual(ended.returncode, 0, ended.stderr)
-        return json.loads(ended.stdout)
+        return ask(self.cluster, "cluster", "quota", "demo", *limit, "--data",
+                   self.cluster.one("directory", "eu")["data"])
 
     def test_only_signed_in_traffic_is_charged_and_limited(self):
         url, fetched = self.film_url(), 0
@@ -153,18 +153,17 @@ class QuotaTest(EdgeTest):
         self.clocks.hurry_until("the film", lambda: self.plays(url), 40)
 
 
-class CommandsTest(Site):
+class CommandsTest(HostSite):
     def setUp(self):
         self.server = self.machine("server")
         self.port = free_port()
 
     def serve(self, *flags):
-        self.server.stop()
-        return json.loads(self.server.start("serve", "--json", *flags, until=r"(?m)^\{.*\n")[0])
+        return json.loads(self.server.serve("--json", *flags, until=r"(?m)^\{.*\n")[0])
 
     def wait_until_healthy(self, machine):
         def status():
-            found = json.loads(machine.operate("node", "status", "--json"))
+            found = machine.show("node", "status")
             return found["healthy"] and found
         return wait_for("health", status, pause=0.5)
 
@@ -196,13 +195,11 @@ class CommandsTest(Site):
 
         invitation = self.serve("--public", "127.0.0.1:21000")["invitation"]
         root, acme = start_ca(self.machine("ca"), self.port)
-        home = self.machine("home")
-        home.start("home", "--join", invitation, "--account", "ann", "--media", FILMS, "--admin",
-                   "127.0.0.1:0", "--https", *acme, until="node.ready")
+        home = self.machine("home").start_home(invitation, "--https", *acme, media=FILMS)
         self.serve("--domain", f"homes.hearth.test:{self.port}")
         url = wait_for("the certificate", ready, pause=0.5)["url"]
         self.assertRegex(url, rf"^https://[a-z2-7]{{26}}\.homes\.hearth\.test:{self.port}$")
-        self.assertTrue(json.loads(home.run("login", "invite", "--json"))["url"].startswith(url))
+        self.assertTrue(home.ask("login", "invite")["url"].startswith(url))
         with contextlib.closing(https_connection(url, f"127.0.0.1:{self.port}", root)) as browser:
             browser.request("GET", "/")
             self.assertEqual(browser.getresponse().status, 200)
@@ -210,7 +207,7 @@ class CommandsTest(Site):
     def test_an_edge_is_permitted_by_hand_while_the_server_runs(self):
         self.serve("--public", "127.0.0.1:21000")
         edge = self.machine("edge")
-        identity = json.loads(edge.operate("node", "init", "--role", "edge", "--json"))["id"]
+        identity = edge.show("node", "init", "--role", "edge")["id"]
         (edge.folder / "edge.toml").write_text(
             f'[node]\nadmin = "127.0.0.1:0"\ncluster = "{self.server.data}/cluster.toml"\n'
             f'node_list = "{self.server.data}/node_list"\n'

@@ -9,15 +9,16 @@ import subprocess
 import unittest
 
 from cluster import FILMS, PROGRAM, EdgeCluster, free_port, wait_for
-from harness import DEGRADED, NOT_FOUND, OK, UNREACHABLE, USAGE, Machine, Site
+from harness import DEGRADED, NOT_FOUND, OK, UNREACHABLE, USAGE
+from servers.host import Host, HostSite
 from suite import PATIENCE
 
 
-class Edge(Machine):
+class Edge(Host):
     """It runs by itself, with its own copy of the node list."""
 
     def permit(self, signer):
-        self.id = json.loads(self.operate("node", "init", "--role", "edge", "--json"))["id"]
+        self.id = self.show("node", "init", "--role", "edge")["id"]
         signer.operate("cluster", "permit-edge", self.id, "--domain", "homes.example.net", "--out",
                        self.data / "permit")
         self.take_list(signer)
@@ -31,51 +32,47 @@ class Edge(Machine):
         return ("edge", "--listen", f"127.0.0.1:{free_port()}", "--admin", "127.0.0.1:0",
                 "--cluster", self.folder / "cluster.toml", "--node-list", self.folder / "node_list")
 
-    def serve(self):
+    def start_serving(self):
         self.start(*self.command, until="node.ready")
         wait_for("the servers to accept the edge", self.is_healthy, pause=0.3)
 
     def is_healthy(self):
-        status = self.attempt("node", "status", "--json", "--data", self.data)
-        return json.loads(status.stdout)["healthy"]
+        return self.status()["healthy"]
 
 
-class RetiredSignerTest(Site):
+class RetiredSignerTest(HostSite):
     """Of two servers, the first has permitted the edges and is to be retired."""
 
     def setUp(self):
         self.first, self.second = self.machine("first"), self.machine("second")
-        invitation = self.first.start("serve", "--public", "127.0.0.1:21000", "--domain",
-                                      "homes.example.net", "--edge-listen",
-                                      f"127.0.0.1:{free_port()}", until=r"hearth://\S+")[0]
-        request = self.second.start("serve", "--public", "127.0.0.1:21020", "--join", invitation,
-                                    "--store", self.second.data / "store",
-                                    until=r"cluster admit '(\S+)'")[1]
-        self.admitted = self.first.attempt("cluster", "admit", request, "--data", self.first.data)
-        self.assertEqual(self.admitted.returncode, OK, self.admitted.stderr)
+        invitation = self.first.serve_and_invite(
+            "--public", "127.0.0.1:21000", "--domain", "homes.example.net", "--edge-listen",
+            f"127.0.0.1:{free_port()}")
+        request = self.second.ask_to_join("127.0.0.1:21020", invitation)
+        admitted = self.first.attempt("cluster", "admit", request, "--data", self.first.data)
+        self.assertEqual(admitted.returncode, OK, admitted.stderr)
+        # The second server has no edge, so it gets no DNS record.
+        self.assertIn("no edge runs on 127.0.0.1", admitted.stderr)
+        self.assertNotIn("Replace the domain's DNS records", admitted.stderr)
         self.retire = ("cluster", "retire", "127.0.0.1:21000", "--yes", "--root",
                        self.first.data / "root-1.key", "--data", self.second.data)
 
     def edge(self, name):
         edge = self.machine(name, Edge)
         edge.permit(self.first)
-        edge.serve()
+        edge.start_serving()
         wait_for("the second server to know it", lambda: edge.id in self.permits(), pause=0.3)
         return edge
 
     def permits(self):
-        edges = json.loads(self.second.operate("cluster", "edges", "--json"))["edges"]
+        edges = self.second.show("cluster", "edges")["edges"]
         return {each["edge"]: each["permit"] for each in edges}
 
     def check(self, code):
         def ended():
-            checked = self.second.attempt("cluster", "check", "--data", self.second.data)
+            checked = self.second.check()
             return checked.returncode == code and checked.stdout
         return wait_for(f"the check to exit with {code}", ended, pause=0.3)
-
-    def test_a_server_without_an_edge_gets_no_dns_record(self):
-        self.assertIn("no edge runs on 127.0.0.1", self.admitted.stderr)
-        self.assertNotIn("Replace the domain's DNS records", self.admitted.stderr)
 
     def test_only_the_edge_that_the_operator_confirms_serves_on(self):
         own, stolen = self.edge("own"), self.edge("stolen")
@@ -97,7 +94,7 @@ class RetiredSignerTest(Site):
         self.second.operate("cluster", "edges", "--forget", stolen.id)
         self.check(OK)
         own.stop()
-        own.serve()
+        own.start_serving()
 
     def test_an_edge_that_is_off_is_listed_and_fetches_its_permit_at_its_start(self):
         edge = self.edge("edge")
@@ -106,15 +103,14 @@ class RetiredSignerTest(Site):
                       self.second.run(*self.retire, "--keep-edge", edge.id, code=UNREACHABLE))
         self.second.run(*self.retire, "--keep-edge", edge.id)
         self.assertEqual(self.permits()[edge.id], "waiting")
-        self.second.stop()
-        self.second.start("serve", until="hearth://")
+        self.second.serve_and_invite()
         edge.take_list(self.second)
-        edge.serve()
+        edge.start_serving()
         self.check(OK)
 
     def test_a_terminal_is_asked_about_each_edge(self):
         edges = sorted((self.edge(name) for name in ("one", "other")), key=lambda each: each.id)
-        keyboard, terminal = pty.openpty()
+        keyboard, terminal = pty.openpty()  # It asks only if its output is a terminal too.
         self.addCleanup(os.close, keyboard)
         self.addCleanup(os.close, terminal)
         os.write(keyboard, b"y\n\ny\n")

@@ -7,23 +7,20 @@ import pathlib
 import re
 import ssl
 import subprocess
-import sys
-import unittest
 import urllib.parse
 
 from cluster import wait_for
-from harness import Site
 from home.https_site import make_certificate
+from servers.host import HostSite
+from servers.namespaces import needs_namespaces, run_in_namespaces
 from suite import PATIENCE
 
 DOMAIN = "homes.hearth.test"
 
 
 def run_in_own_network() -> None:
-    if "HEARTH_OWN_MOUNTS" not in os.environ and os.geteuid() == 0:
-        os.environ.update(HEARTH_OWN_MOUNTS="1", no_proxy="*", NO_PROXY="*")
-        os.execvp("unshare", ["unshare", "--mount", "--net", sys.executable, *sys.argv])
-    unittest.main(verbosity=2)
+    os.environ.update(no_proxy="*", NO_PROXY="*")
+    run_in_namespaces("--net")
 
 
 def fetch(url: str, root: pathlib.Path | None = None) -> tuple[str, bytes] | None:
@@ -43,8 +40,8 @@ def fetch(url: str, root: pathlib.Path | None = None) -> tuple[str, bytes] | Non
         connection.close()
 
 
-@unittest.skipUnless("HEARTH_OWN_MOUNTS" in os.environ, "it needs namespaces of its own")
-class PublicServerTest(Site):
+@needs_namespaces
+class PublicServerTest(HostSite):
     def setUp(self) -> None:
         subprocess.run(["ip", "link", "set", "lo", "up"], check=True)
         (self.work / "resolv.conf").write_text("nameserver 127.0.0.1\n")
@@ -82,8 +79,7 @@ class PublicServerTest(Site):
 
     def serve(self) -> str:
         """Step 1 of first_server.md. Returns the link that `hearth invite` prints."""
-        self.server.stop()
-        self.server.start("serve", "--public", "127.0.0.1", "--domain", DOMAIN, until="https on")
+        self.server.serve("--public", "127.0.0.1", "--domain", DOMAIN, until="https on")
         printed = self.server.attempt("invite", "--data", self.server.data).stderr
         return str(re.findall(r"https://\S+", printed)[0])
 

@@ -1,6 +1,5 @@
 """The site of `hearth serve` gets and renews its certificate, and no failure stops the server."""
 
-import json
 import re
 import subprocess
 import time
@@ -13,8 +12,7 @@ from home.https_site import make_certificate
 
 class SiteCertificateTest(PublicServerTest):
     def warnings(self) -> str:
-        checked = self.server.attempt("cluster", "check", "--json", "--data", self.server.data)
-        return "\n".join(json.loads(checked.stdout)["warnings"])
+        return "\n".join(self.server.checked()["warnings"])
 
     def wait_for_warning(self, pattern: str) -> None:
         wait_for(pattern, lambda: re.search(pattern, self.warnings()), pause=0.5)

@@ -1,7 +1,6 @@
 """The edge's own site, `hearth release publish` with real apt and gpg, and `dns generate`."""
 
 import gzip
-import http.client
 import json
 import os
 import pathlib
@@ -12,16 +11,14 @@ import urllib.parse
 
 from cluster import FILMS, EdgeCluster, https_connection, wait_for
 from edge.site_keys import make_key, output_of
-from suite import PATIENCE
+from harness import CONFLICT, NOT_FOUND, USAGE, Site, plain_request
 
-USAGE, NOT_FOUND, CONFLICT = 2, 3, 4
 THUMBPRINT = "t" * 43
 
 
-class SiteTest(unittest.TestCase):
+class SiteTest(Site):
     @classmethod
     def setUpClass(cls):
-        cls.work = pathlib.Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
         cls.keyring = cls.work / "gnupg"
         cls.keyring.mkdir(mode=0o700)
         cls.addClassCleanup(output_of, "gpgconf", "--homedir", cls.keyring, "--kill", "all")
@@ -45,11 +42,7 @@ class SiteTest(unittest.TestCase):
                   "-out", "site.pem", cwd=cls.work)
 
     def get(self, path, method="GET", **headers):
-        connection = http.client.HTTPConnection(self.address, timeout=PATIENCE)
-        self.addCleanup(connection.close)
-        connection.request(method, path, headers=headers)
-        answer = connection.getresponse()
-        return answer.status, answer.read()
+        return plain_request(int(self.address.rsplit(":")[-1]), path, headers, method)[::2]
 
     def package(self, version, content=b"x", name="sample.deb", of=("sample", "all")):
         root = pathlib.Path(tempfile.mkdtemp(dir=self.work))
@@ -147,7 +140,7 @@ class SiteTest(unittest.TestCase):
     def test_a_damaged_package_is_never_served(self):
         good = self.package("3.0")
         old_path = self.serve(good, "--replace")
-        edge = next(each for each in self.cluster.ready["processes"] if each["role"] == "edge")
+        edge = self.cluster.one("edge")
         newer = self.package("3.1")
         os.kill(edge["pid"], signal.SIGSTOP)
         try:

@@ -1,15 +1,13 @@
 """More strangers at the data port than a super-peer may have descriptors."""
 
-import pathlib
 import resource
 import selectors
-import shutil
 import socket
-import tempfile
 import threading
 import unittest
 
-from cluster import Cluster, media_files, padded_film, timed, wait_for
+from cluster import Cluster, timed, wait_for
+from relay.streaming import film_folder
 from suite import PATIENCE
 
 STRANGERS = 1500
@@ -53,19 +51,12 @@ class Crowd:
 
 
 class DescriptorsTest(unittest.TestCase):
-    @classmethod
-    def setUpClass(cls):
+    def setUp(self):
         _, hard = resource.getrlimit(resource.RLIMIT_NOFILE)
         resource.setrlimit(resource.RLIMIT_NOFILE, (hard, hard))
-        cls.folder = pathlib.Path(tempfile.mkdtemp(prefix="hearth-media-"))
-        padded_film(cls.folder / "Big.mp4", 8)
-        cls.cluster = Cluster([cls.folder], regions="eu", descriptors=DESCRIPTORS).start()
-        cls.cluster.scanned(len(media_files(cls.folder)))
-
-    @classmethod
-    def tearDownClass(cls):
-        cls.cluster.close()
-        shutil.rmtree(cls.folder, ignore_errors=True)
+        self.cluster = Cluster([film_folder(self, 8)], regions="eu", descriptors=DESCRIPTORS)
+        self.addCleanup(self.cluster.close)
+        self.cluster.start().scanned(1)
 
     def test_silent_data_connections_lock_nobody_out(self):
         super_peer = self.cluster.one("super-peer", "eu")

@@ -8,11 +8,11 @@ import random
 import signal
 import tempfile
 import unittest
-import urllib.parse
 
 from clocks import Clocks
 from cluster import Cluster, in_background, measured, padded_film, wait_for
 from relay.lan_interface import add_lan_interface
+from relay.streaming import path_of
 from suite import long_only
 
 MIB = 1 << 20
@@ -48,8 +48,7 @@ class DirectTest(unittest.TestCase):
     def play(self):
         connection = self.cluster.connection()
         self.addCleanup(connection.close)
-        url = urllib.parse.urlsplit(self.item["mediaUrl"])
-        connection.request("GET", url._replace(scheme="", netloc="").geturl())
+        connection.request("GET", path_of(self.item["mediaUrl"]))
         return connection.getresponse()
 
     def test_seeks_are_exact_and_leave_no_descriptors(self):

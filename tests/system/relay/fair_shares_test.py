@@ -3,19 +3,15 @@
 import contextlib
 import http.client
 import json
-import pathlib
-import subprocess
-import tempfile
 import threading
 import time
 import unittest
-import urllib.parse
 
-from cluster import (FILMS, PROGRAM, Cluster, EdgeCluster, https_connection, measured, padded_film,
-                     wait_for)
-from harness import Household
+from cluster import FILMS, Cluster, EdgeCluster, https_connection, measured, wait_for
+from harness import Household, Site
+from relay.streaming import film_folder, path_of
 from servers.fleet_site import FleetCase
-from suite import PATIENCE, long_only
+from suite import long_only
 
 FILM_MIB = 96
 RATE = 2_000_000  # Bytes a second: so little that a busy machine reaches it too.
@@ -41,9 +37,8 @@ class Download:
 
 
 def answer_of(connection, url, headers=None):
-    path = urllib.parse.urlsplit(url)._replace(scheme="", netloc="").geturl()
     with contextlib.closing(connection):
-        connection.request("GET", path, headers={**(headers or {}), "Connection": "close"})
+        connection.request("GET", path_of(url), headers={**(headers or {}), "Connection": "close"})
         answer = connection.getresponse()
         connection.sock = None  # The answer keeps it.
         return answer
@@ -66,28 +61,21 @@ def rate_since(began, downloads):
     return sum(each.received for each in downloads) / (time.monotonic() - began)
 
 
-def film_folder(test):
-    folder = pathlib.Path(test.enterContext(tempfile.TemporaryDirectory(prefix="hearth-")))
-    padded_film(folder / "Big.mp4", FILM_MIB)
-    return folder
-
-
 @long_only  # The unit tests of fair shares have the division among accounts.
 class TwoHouseholdsTest(FleetCase):
     def household(self, name, media):
         household = Household(self.site.work / name, self.site.root / "invitation", media)
         household.environment["HEARTH_HOME__DIRECT"] = "off"
         self.addCleanup(household.stop)
-        household.join()
-        film = wait_for("the film", lambda: household.find("colours") or household.find("big"),
-                        pause=0.3)
+        household.join().home.settle()
+        film = wait_for("the film", lambda: household.find("colours"), pause=0.3)
         return lambda: household.open(film)
 
     def test_one_stream_gets_as_much_as_twenty_of_another_account(self):
         self.found(["eu"])
         relay = self.join("relay", "--bandwidth", RATE_TEXT)
         self.wait_listed([relay])
-        media = film_folder(self)
+        media = film_folder(self, FILM_MIB)
         heavy, light = self.household("heavy", media), self.household("light", media)
         self.assertEqual(relay.metric("hearth_splice_bandwidth_bytes_per_second"), RATE)
 
@@ -110,7 +98,7 @@ class TwoHouseholdsTest(FleetCase):
         self.found(["eu"])
         relays = [self.join(name, "--account-bandwidth", RATE_TEXT) for name in ("one", "two")]
         self.wait_listed(relays)
-        media = film_folder(self)
+        media = film_folder(self, FILM_MIB)
         films = [self.household(name, media) for name in ("ann", "bob", "cleo")]
         wait_for("standbys", lambda: all(each.metric("hearth_relay_homes") == 3 for each in relays))
 
@@ -129,7 +117,7 @@ class AccountLimitTest(unittest.TestCase):
         return cluster.start().scanned(1)
 
     def test_a_browser_is_held_to_the_limit(self):
-        cluster = self.start(EdgeCluster([film_folder(self)]))
+        cluster = self.start(EdgeCluster([film_folder(self, FILM_MIB)]))
         item, headers = cluster.media_items()[0], cluster.sign_in()
         path = f"/api/v1/homes/{cluster.home()['id']}/items/{item['id']}"
         url = json.loads(cluster.https(path, headers)[2])["mediaUrl"]
@@ -141,7 +129,7 @@ class AccountLimitTest(unittest.TestCase):
     @long_only  # SlowRelay.NoPairOfSteadyRatesMakesAStreamFlap has the rule.
     def test_held_streams_do_not_flap_between_super_peers(self):
         """The film needs far more than its share, so each stream may try the other one."""
-        cluster = self.start(Cluster([film_folder(self)], regions="eu,us"))
+        cluster = self.start(Cluster([film_folder(self, FILM_MIB)], regions="eu,us"))
         url = cluster.media_items()[0]["mediaUrl"]
 
         def connections():
@@ -160,13 +148,11 @@ class AccountLimitTest(unittest.TestCase):
         self.assertTrue(all(each.thread.is_alive() for each in downloads))
 
 
-class SettingsTest(unittest.TestCase):
+class SettingsTest(Site):
     def check(self, value):
-        with tempfile.NamedTemporaryFile("w", suffix=".toml") as file:
-            file.write(f"[super-peer]\nbandwidth = {value}\n")
-            file.flush()
-            return subprocess.run([PROGRAM, "config", "check", "super-peer", "--file", file.name],
-                                  capture_output=True, text=True, timeout=PATIENCE, check=False)
+        (self.work / "limits.toml").write_text(f"[super-peer]\nbandwidth = {value}\n")
+        return self.machine("pc").attempt("config", "check", "super-peer", "--file",
+                                          self.work / "limits.toml")
 
     def test_takes_rates_as_people_type_them(self):
         for value in ('"100Mbit"', '"1 Gbit/s"', '"12MB/s"', '"None"', "0"):

@@ -14,6 +14,7 @@ import urllib.parse
 
 from clocks import Clocks
 from cluster import MEDIA, padded_film, wait_for
+from harness import DEGRADED, UNREACHABLE
 from outputs import upnp
 from outputs.friends_lan import LAPTOP, PHONE, TV, LanTest, ip
 from suite import IS_LONG, PATIENCE
@@ -22,7 +23,6 @@ MIB = 1 << 20
 PORT = 24377
 GRACE = 180
 MOVED = "10.77.0.40"
-UNREACHABLE, DEGRADED = 6, 7
 GATEWAY = ("gateway", "--admin", "127.0.0.1:0", "--http", "127.0.0.1:0")
 
 
@@ -36,10 +36,6 @@ def get(url, headers=None):
     connection.request("GET", f"{address.path}?{address.query}",
                        headers={"Connection": "close", **(headers or {})})
     return connection.getresponse()
-
-
-def shown(machine, *command):
-    return json.loads(machine.run(*command, "--json"))
 
 
 @unittest.skipUnless(shutil.which("nft"), "the firewalls need nft")
@@ -77,7 +73,7 @@ class OfflineLanTest(LanTest):
         return machine
 
     def is_online(self, machine):
-        return [home["online"] for home in shown(machine, "homes")["homes"]] == [True]
+        return [home["online"] for home in machine.ask("homes")["homes"]] == [True]
 
     def await_online(self, machine):
         wait_for("the home", lambda: self.is_online(machine), pause=0.5)
@@ -87,7 +83,7 @@ class OfflineLanTest(LanTest):
         return json.loads(ended.stdout)["homes"][0]["reasonCode"]
 
     def film_item(self):
-        (item,) = shown(self.laptop, "library", "search", "Big")["items"]
+        (item,) = self.laptop.ask("library", "search", "Big")["items"]
         return item
 
     def assert_plays_and_seeks(self):
@@ -154,7 +150,7 @@ class OfflineLanTest(LanTest):
         self.laptop.run("playlist", "create", "Offline")
         self.assertIn("Offline", self.laptop.run("playlist", "ls"))
 
-        made = shown(self.laptop, "app-password", "create", "Phone")
+        made = self.laptop.ask("app-password", "create", "Phone")
         rest = urllib.parse.urljoin(self.film_item()["mediaUrl"], "/rest/")
         login = f"u={made['user']}&p={made['password']}&v=1.16.1&c=test&f=json"
         with get(f"{rest}getRandomSongs?{login}") as answer:

@@ -1,14 +1,13 @@
 """Data connections are parked while somebody uses a home, and no longer."""
 
-import json
 import os
 import pathlib
 import signal
-import tempfile
 import unittest
 
-from cluster import Cluster, EdgeCluster, free_port, padded_film, timed, wait_for
-from people import OK, Person, Waiting
+from cluster import Cluster, EdgeCluster, metrics_at, padded_film, timed, wait_for
+from people import OK, Person
+from relay.streaming import film_folder, pair_gateway
 from suite import long_only
 
 PARKED = "hearth_parked_connections"
@@ -18,12 +17,11 @@ MISSES = "hearth_parked_misses_total"
 
 class ParkingCase(unittest.TestCase):
     def start(self, kind):
-        self.work = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory(prefix="hearth-")))
-        (self.work / "media").mkdir()
-        self.film = padded_film(self.work / "media/Big.mp4", 4).read_bytes()
-        self.cluster = cluster = kind([self.work / "media"], regions="eu,us")
+        self.media = film_folder(self, 4)
+        self.film = (self.media / "Big.mp4").read_bytes()
+        self.cluster = cluster = kind([self.media], regions="eu,us")
         self.addCleanup(cluster.close)
-        cluster.start().scanned(1)
+        cluster.start().settle()  # Unlike a listing, this is no use that parks connections.
 
     def all(self, role):
         return [each for each in self.cluster.ready["processes"] if each["role"] == role]
@@ -43,23 +41,13 @@ class GatewayTest(ParkingCase):
         self.owner = Person(self.cluster, self.cluster.data, "owner")
 
     def pair_gateway(self):
-        """A second gateway of the account, its process, and how to read its metrics."""
-        gateway, admin = Cluster([]), {"admin": f"127.0.0.1:{free_port()}"}
-        self.addCleanup(gateway.close)
-        device = Person(self.cluster, self.work, "laptop")
-        waiting = Waiting(device.command("gateway", "--pair", "--admin", admin["admin"],
-                                         "--http", f"127.0.0.1:{gateway.port}"),
-                          gateway.environment, self.work / "gateway.log")
-        self.addCleanup(waiting.end)
+        """Returns a second gateway of the account."""
         known = self.device_ids()
-        self.owner.json("pair", waiting.code, "--yes")
+        gateway = pair_gateway(self, self.cluster, self.owner)
         (self.laptop,) = self.device_ids() - known
-        wait_for("the gateway", lambda: "node.ready" in waiting.log.read_text())
-        gateway.ready_file.write_text(
-            json.dumps({"token": (device.data / "token").read_text().strip()}))
         wait_for("its session", lambda: any(
             home["online"] for home in gateway.api("homes")["homes"]), pause=0.2)
-        return gateway, waiting.process, admin
+        return gateway
 
     def device_ids(self):
         return {device["id"] for device in self.owner.json("device", "ls")}
@@ -76,7 +64,7 @@ class GatewayTest(ParkingCase):
         return [count(each["pid"]) for each in self.all("home") + self.all("super-peer")]
 
     def test_connections_are_parked_for_a_device_in_use_and_die_with_its_revocation(self):
-        gateway, _, admin = self.pair_gateway()
+        gateway = self.pair_gateway()
         base = self.sockets()
         self.assertEqual([self.total(role) for role in ("super-peer", "home", "gateway")],
                          [0, 0, 0], "two gateways have sessions, and have only polled")
@@ -84,11 +72,11 @@ class GatewayTest(ParkingCase):
         item = gateway.media_items()[0]
         self.wait_until_parked(home=3, super_peer=5)
         for offset in range(0, 3_000_000, 300_000):
-            wait_for("a refill", lambda: self.cluster.metrics(admin)[PARKED] >= 2
+            wait_for("a refill", lambda: metrics_at(gateway.admin)[PARKED] >= 2
                      and self.total("home") >= 3)
             self.assertEqual(gateway.fetch(item, {"Range": f"bytes={offset}-{offset + 999}"}),
                              self.film[offset:offset + 1000])
-        self.assertEqual([self.cluster.metrics(admin)[name] for name in (HITS, MISSES)], [10, 0])
+        self.assertEqual([metrics_at(gateway.admin)[name] for name in (HITS, MISSES)], [10, 0])
         self.assertEqual([self.total("home", name) for name in (HITS, MISSES)], [10, 0])
         self.assertEqual(self.total("gateway"), 0, "nobody uses the other gateway")
 
@@ -96,24 +84,24 @@ class GatewayTest(ParkingCase):
         with timed("parking.end_after_revocation_s", 20):
             wait_for("the end of all data connections",
                      lambda: self.total("super-peer", "hearth_data_connections") == 0, pause=0.2)
-        self.assertEqual((self.total("home"), self.cluster.metrics(admin)[PARKED]), (0, 0))
+        self.assertEqual((self.total("home"), metrics_at(gateway.admin)[PARKED]), (0, 0))
         wait_for(f"descriptors to return to {base}", lambda: all(
             now <= before for now, before in zip(self.sockets(), base, strict=True)), pause=0.2)
 
     @long_only  # It waits for a timer. The ParkingPermission unit tests have the rules.
     def test_a_suspension_closes_the_connections_of_a_device_that_does_not_react(self):
-        gateway, process, _ = self.pair_gateway()
+        gateway = self.pair_gateway()
         gateway.media_items()
         self.wait_until_parked(home=3, super_peer=5)
-        process.send_signal(signal.SIGSTOP)
-        self.addCleanup(process.send_signal, signal.SIGCONT)
+        gateway.process.send_signal(signal.SIGSTOP)
+        self.addCleanup(gateway.process.send_signal, signal.SIGCONT)
         self.assertEqual(self.cluster.run("account", "suspend", "demo").returncode, OK)
         with timed("parking.end_after_suspension_s", 25):
             wait_for("the end of parking", lambda: self.total("super-peer") == 0, pause=0.2)
 
     def test_a_file_that_changed_after_it_was_listed_is_served_as_it_is_now(self):
         item = self.cluster.media_items()[0]
-        changed = padded_film(self.work / "media/Big.mp4", 5, b"new").read_bytes()
+        changed = padded_film(self.media / "Big.mp4", 5, b"new").read_bytes()
         wait_for("the new file", lambda: self.cluster.request(item["mediaUrl"])[2] == changed,
                  pause=0.3)
         self.assertEqual(self.cluster.fetch(item, {"Range": "bytes=-100"}), changed[-100:])

@@ -1,14 +1,13 @@
 """Super-peers carry everything and see none of it: a recording proxy stands before each of them."""
 
-import pathlib
 import shutil
 import socket
 import subprocess
-import tempfile
 import threading
 import unittest
 
 from cluster import ANY_REGIONS, MEDIA, Cluster, free_port, media_files, padded_film, sha256
+from harness import Site
 
 MARKER = b"PLANTED-MARKER-IN-MEDIA-BYTES"
 
@@ -51,9 +50,9 @@ class Recorder:
         source.close()
 
 
-class PrivacyTest(unittest.TestCase):
+class PrivacyTest(Site):
     def setUp(self):
-        self.folder = pathlib.Path(tempfile.mkdtemp(prefix="hearth-media-"))
+        self.folder = self.work
         shutil.copytree(MEDIA / "Music", self.folder / "PLANTEDFOLDER")
         self.big = padded_film(self.folder / "PLANTEDNAME.mp4", 8, MARKER * 100)
         track = self.folder / "PLANTEDTITLE.mp3"
@@ -70,10 +69,7 @@ class PrivacyTest(unittest.TestCase):
                       f"advertised_control = {before[0].port}\n"
                       f"advertised_data = {before[1].port}\n")
         self.cluster = Cluster([self.folder], regions=ANY_REGIONS, ports_file=ports).start()
-
-    def tearDown(self):
-        self.cluster.close()
-        shutil.rmtree(self.folder, ignore_errors=True)
+        self.addCleanup(self.cluster.close)
 
     def test_nothing_of_the_library_passes_in_the_clear(self):
         self.cluster.scanned(len(media_files(self.folder)))

@@ -7,12 +7,11 @@ import random
 import shutil
 import tempfile
 import unittest
-import urllib.error
-import urllib.request
 
-from cluster import MEDIA, Cluster, free_port, wait_for
-from people import OK, Person, Waiting
-from suite import PATIENCE, long_only, sweep
+from cluster import MEDIA, Cluster, free_port, metrics_at, settle, wait_for, work_pending
+from people import Person
+from relay.streaming import pair_gateway, paired, path_of
+from suite import long_only, sweep
 
 KIBIBYTE = 1024
 ALBUMS = sweep(20, 200)
@@ -49,8 +48,7 @@ class SmallObjectsTest(unittest.TestCase):
 
     def counts(self):
         """The home's streams, ended or not, and the objects that it has sent on sessions."""
-        metrics = self.cluster.metrics(next(process for process in self.cluster.ready["processes"]
-                                            if process["role"] == "home"))
+        metrics = metrics_at(self.cluster.home_admin())
         return (metrics["hearth_streams_total"] + metrics["hearth_streams_open"],
                 metrics["hearth_small_objects_total"])
 
@@ -96,15 +94,6 @@ class SmallObjectsTest(unittest.TestCase):
         status, _, body = self.cover("Deleted")
         self.assertEqual((status, json.loads(body)["code"]), (410, "item_gone"))
 
-    def paired(self, owner, name, role, *more):
-        device = Person(self.cluster, self.cluster.work, name)
-        waiting = Waiting(device.command(role, "--pair", "--admin", "127.0.0.1:0", *more),
-                          device.environment, self.cluster.work / f"{name}.log")
-        self.addCleanup(waiting.end)
-        owner.json("pair", waiting.code, "--yes")
-        wait_for(name, lambda: "node.ready" in waiting.log.read_text())
-        return device
-
     @long_only  # The unit tests of small objects check who gets them.
     def test_a_guest_gets_a_cover_only_while_its_folder_is_shared(self):
         media = self.cluster.work / "attic-media"
@@ -112,27 +101,21 @@ class SmallObjectsTest(unittest.TestCase):
         ann, bob = (Person(self.cluster, self.cluster.work, name) for name in ("ann", "bob"))
         ann.create("ann", "desk")
         bob.create("bob", "laptop")
-        self.paired(ann, "attic", "home", "--name", "Attic", "--media", media,
-                    "--http", "127.0.0.1:0", "--direct", "off")
+        admin = f"127.0.0.1:{free_port()}"
+        paired(self, self.cluster, ann, "attic", "home", "--name", "Attic", "--media", media,
+               "--admin", admin, "--http", "127.0.0.1:0", "--direct", "off")
+        wait_for("the home", lambda: ann.json("homes")["homes"][0]["online"], pause=0.5)
+        settle(lambda: ann.json("homes")["homes"][0].get("scan"), run=0,
+               gauge=lambda: work_pending(admin))
         for name in covers:
-            wait_for("the scan", lambda name=name: ann.run(
-                "share", "create", f"Attic:{name}", "--to", "bob", "--yes").returncode == OK,
-                pause=1)
-        address = f"127.0.0.1:{free_port()}"
-        token = (self.paired(bob, "tv", "gateway", "--http", address).data / "token").read_text()
-        bearer = {"Authorization": f"Bearer {token.strip()}"}
+            ann.json("share", "create", f"Attic:{name}", "--to", "bob", "--yes")
+        gateway = pair_gateway(self, self.cluster, bob)
 
         def get(url):
-            request = urllib.request.Request(url, None, bearer)
-            try:
-                with urllib.request.urlopen(request, timeout=PATIENCE) as answer:
-                    return answer.status, answer.read()
-            except urllib.error.HTTPError as error:
-                with error:
-                    return error.code, b"{}"
+            return gateway.request(path_of(url))[::2]
 
         def listed(path, key="items"):
-            return json.loads(get(f"http://{address}/api/v1/{path}")[1]).get(key, [])
+            return json.loads(get(f"/api/v1/{path}")[1]).get(key, [])
 
         home = wait_for("the shared home", lambda: listed("homes", "homes"), pause=0.5)[0]
         items = f"homes/{home['id']}/items"

@@ -11,7 +11,6 @@ import random
 import shutil
 import socket
 import struct
-import subprocess
 import tempfile
 import time
 import unittest
@@ -19,7 +18,7 @@ import unittest.mock
 import urllib.parse
 
 from cluster import MEDIA, Cluster, media_files, padded_film, resident_bytes, timed, wait_for
-from outputs import upnp
+from relay.lan_interface import add_lan_interface
 from suite import PATIENCE, long_only, sweep
 
 STREAMS = int(os.environ.get("HEARTH_LEAK_STREAMS", sweep(200, 2000)))
@@ -181,16 +180,12 @@ class RelayedStreamsTest(unittest.TestCase):
 
 
 @long_only  # direct_test.py counts the descriptors of this path too.
-@unittest.skipUnless(upnp.has_own_network(), "a LAN address needs a network namespace of its own")
 class DirectStreamsTest(RelayedStreamsTest):
     options = ("--direct", "lan")
     path = "lan"
 
     def setUp(self):
-        for command in ("link add lan0 type veth peer name lan1", "link set lan0 up",
-                        "link set lan1 up", "address add 192.168.77.2/24 dev lan0"):
-            subprocess.run(["ip", *command.split()], check=True)
-        self.addCleanup(subprocess.run, ["ip", "link", "delete", "lan0"], check=True)
+        add_lan_interface()
         super().setUp()
 
 

@@ -8,8 +8,8 @@ import subprocess
 import sys
 import unittest
 
-from cluster import free_port, timed, wait_for
-from directory.founding_site import FoundedCluster, FoundingCase, Node
+from cluster import timed, wait_for
+from directory.founding_site import FoundingCase, Node
 
 SILENT = "2001:db8::2"
 NAME = "server.test"
@@ -45,9 +45,7 @@ class WildcardNode(Node):
 
 @unittest.skipUnless(INSIDE in os.environ, "needs namespaces, IPv6 and /etc/hosts")
 class AddressesTest(FoundingCase):
-    def setUp(self):
-        self.site = FoundedCluster()
-        self.addCleanup(self.site.close)
+    def found(self):
         break_ipv6(self.site.work)
         self.site.run("cluster", "init", "broken-ipv6", "--out", self.site.root)
         servers = [WildcardNode(self.site, "directory", "directory", "eu"),
@@ -55,12 +53,7 @@ class AddressesTest(FoundingCase):
         self.site.nodes += servers
         self.site.sign([node.block() for node in servers])
         for node in servers:
-            node.take_files()
-            node.start().ready()
-        self.person = self.site.node("client", "person")
-        self.home = self.site.node("home", "attic")
-        self.gateway = self.site.node("gateway", "desk")
-        self.http = free_port()
+            self.site.start([node])
 
     def test_media_plays_and_commands_work(self):
         self.assertEqual(socket.getaddrinfo(NAME, 1)[0][4][0], SILENT)

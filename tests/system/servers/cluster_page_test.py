@@ -1,6 +1,5 @@
 """What the cluster's page shows and who may use it. web/tests/demo.test.ts has its screens."""
 
-import http.client
 import json
 import os
 import pathlib
@@ -9,12 +8,14 @@ import random
 import re
 import socket
 import subprocess
-import tempfile
 import unittest
 import urllib.parse
 
 from cluster import FILMS, PROGRAM, Cluster, EdgeCluster, padded_film, timed, wait_for
-from harness import Machine
+from drills.drill_site import DRILLS
+from harness import Site, plain_request
+from servers.host import HostSite
+from servers.supervisor import states_of
 from suite import PATIENCE
 
 KILL = "/api/demo/servers/super-peer-us/kill"
@@ -27,12 +28,8 @@ class Page:
         self.bearer = {"Authorization": f"Bearer {self.url.fragment}"}
 
     def request(self, path, method="GET", headers=None):
-        connection = http.client.HTTPConnection(self.url.netloc, timeout=PATIENCE)
-        connection.request(method, path, headers=self.bearer if headers is None else headers)
-        answer = connection.getresponse()
-        status, body = answer.status, answer.read()
-        connection.close()
-        return status, body
+        headers = self.bearer if headers is None else headers
+        return plain_request(self.url.port, path, headers, method)[::2]
 
     def shown(self):
         return json.loads(self.request("/api/cluster")[1])
@@ -45,14 +42,13 @@ class Page:
                 if not each["up"]]
 
 
-class OperatorsPageTest(unittest.TestCase):
+class OperatorsPageTest(Site):
     """`hearth cluster page`, on a cluster that takes no drills."""
 
     @classmethod
     def setUpClass(cls):
-        media = pathlib.Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
-        padded_film(media / "Long.mp4", 64)
-        cls.cluster = EdgeCluster([media])
+        padded_film(cls.work / "Long.mp4", 64)
+        cls.cluster = EdgeCluster([cls.work])
         cls.addClassCleanup(cls.cluster.close)
         cls.cluster.start().scanned(1)
         cls.command = cls.enterClassContext(subprocess.Popen(
@@ -113,18 +109,23 @@ class OperatorsPageTest(unittest.TestCase):
         self.assertFalse((self.cluster.data / "drills.sock").exists())
         self.assertEqual(self.cluster.run("demo-page", "--data", self.cluster.data).returncode, 3)
 
+    def test_the_cluster_refuses_a_drill(self):
+        drill = DRILLS / "stumble.toml"
+        ran = self.cluster.run("drill", "run", drill, "--on", self.cluster.data, "--yes")
+        self.assertEqual(ran.returncode, 2)
+        self.assertIn(b"hearth up --drills", ran.stderr)
+
     def test_a_folder_without_a_directory_is_refused(self):
         done = self.cluster.run("cluster", "page", "--data", self.cluster.data / "home")
         self.assertEqual(done.returncode, 3)
         self.assertIn(b"has no directory: name the folder", done.stderr)
 
 
-class ServersPageTest(unittest.TestCase):
+class ServersPageTest(HostSite):
     def test_a_server_is_named_by_its_host_and_missed_when_it_stops(self):
-        server = Machine(pathlib.Path(self.enterContext(tempfile.TemporaryDirectory())) / "server")
-        self.addCleanup(server.stop)
-        server.start("serve", "--public", "localhost:21000", "--domain", "homes.localhost",
-                     "--edge-port", "21443", until="hearth://")
+        server = self.machine("server")
+        server.serve_and_invite("--public", "localhost:21000", "--domain", "homes.localhost",
+                                "--edge-port", "21443")
         command = self.enterContext(subprocess.Popen(
             [PROGRAM, "cluster", "page", "--no-browser", "--data", server.data],
             env=server.environment, stdout=subprocess.PIPE, text=True))
@@ -149,8 +150,7 @@ class ButtonsTest(unittest.TestCase):
             r".*page is at.*\n", cls.cluster.log()))[0])
 
     def killed(self):
-        processes = self.cluster.order({"order": "status"})["processes"]
-        return [each["name"] for each in processes if each["state"] == "down"]
+        return [name for name, state in states_of(self.cluster).items() if state == "down"]
 
     def test_no_other_site_can_press_them(self):
         for status, headers in (
@@ -170,8 +170,7 @@ class ButtonsTest(unittest.TestCase):
 
     def test_ordered_deaths_are_no_crash_loop(self):
         def serves():
-            processes = self.cluster.order({"order": "status"})["processes"]
-            return all(each["state"] == "serving" for each in processes)
+            return set(states_of(self.cluster).values()) == {"serving"}
 
         for _ in range(4):
             for button in "kill", "start":
@@ -195,7 +194,7 @@ class ButtonsTest(unittest.TestCase):
                               timeout=PATIENCE, check=False).returncode
 
     def test_only_the_last_drain_asks_however_quickly_they_follow(self):
-        wait_for("health", lambda: self.cluster.run("cluster", "check").returncode == 0)
+        wait_for("health", lambda: self.cluster.run("cluster", "check").returncode == 0, pause=0.3)
         draw, taking_homes = random.Random(1), {"eu", "us", "ap"}
         for step in range(30):
             region = draw.choice(("eu", "us", "ap"))
@@ -215,14 +214,14 @@ class ButtonsTest(unittest.TestCase):
             checked = json.loads(self.cluster.run("cluster", "check", "--json").stdout)
             return sum("is drained" in each for each in checked[kind])
 
-        wait_for("health", lambda: self.cluster.run("cluster", "check").returncode == 0)
+        wait_for("health", lambda: self.cluster.run("cluster", "check").returncode == 0, pause=0.3)
         for region in "eu", "us":
             self.assertEqual(self.drain_at_a_terminal(region, b"y\n"), 0)
-        wait_for("two warnings", lambda: drains("warnings") == 2)
+        wait_for("two warnings", lambda: drains("warnings") == 2, pause=0.3)
         self.assertEqual(drains("findings"), 0)
         self.assertNotEqual(self.drain_at_a_terminal("ap", b"n\n"), 0)
         self.assertEqual(self.drain_at_a_terminal("ap", b"y\n"), 0)
-        wait_for("three findings", lambda: drains("findings") == 3)
+        wait_for("three findings", lambda: drains("findings") == 3, pause=0.3)
         self.assertEqual(self.cluster.run("cluster", "check").returncode, 7)
         wait_for("the page", lambda: "HearthNoSuperPeer" in {
             each["alert"] for each in self.page.shown().get("findings", [])})
@@ -244,7 +243,7 @@ class ButtonsTest(unittest.TestCase):
                                                               ("super-peer", "ap")])
             wait_for("new leaders", lambda: self.page.total("leads", "directory") == 16)
         wait_for("the same findings", lambda: findings() == json.loads(
-            self.cluster.run("cluster", "check", "--json").stdout)["findings"] != [])
+            self.cluster.run("cluster", "check", "--json").stdout)["findings"] != [], pause=0.3)
         self.assertTrue(all(each["runbook"] for each in self.page.shown()["findings"]))
         self.assertLessEqual({"HearthServerDown", "HearthNoSpareDirectory"},
                              {each["alert"] for each in self.page.shown()["findings"]})

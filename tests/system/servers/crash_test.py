@@ -2,7 +2,6 @@
 emptied under one that plays."""
 
 import http.client
-import json
 import os
 import signal
 import threading
@@ -11,6 +10,7 @@ import unittest
 
 from cluster import (FILMS, ClusterTest, Refused, alive, in_background, measured, sha256, timed,
                      wait_for)
+from servers.supervisor import ask
 from suite import long_only
 
 READ_PAUSE_S = 0.1
@@ -119,9 +119,7 @@ class CrashTest(ClusterTest):
                 self.assertTrue(self.kill("super-peer", region), "the other one carries on")
 
     def relay(self, process, command="status", *options):
-        done = self.cluster.run("node", command, "--data", process["data"], "--json", *options)
-        self.assertEqual(done.returncode, 0, done.stderr)
-        shown = json.loads(done.stdout)
+        shown = ask(self.cluster, "node", command, "--data", process["data"], *options)
         return shown["relay"] if command == "status" else shown
 
     def test_a_drained_super_peer(self):

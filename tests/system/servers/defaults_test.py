@@ -5,16 +5,14 @@ import json
 import os
 import shutil
 import socket
-import subprocess
-import sys
-import unittest
 from concurrent.futures import ThreadPoolExecutor
 
 from cluster import ALBUM, wait_for
-from harness import CONFLICT, OK, USAGE, Site
+from harness import CONFLICT, OK, USAGE
+from servers.host import HostSite
+from servers.namespaces import mount_tmpfs, needs_namespaces, run_in_namespaces
 
 FIRST, SECOND = "127.0.0.1:21000", "127.0.0.2:21100"
-PROMPT_EVENTS = {"HEARTH_EVENTS__FLUSH_INTERVAL": "1s"}
 
 DRILL = """
 drill = "no-objectives"
@@ -32,23 +30,18 @@ def contents(folder):
     return {path: path.is_file() and hash(path.read_bytes()) for path in folder.rglob("*")}
 
 
-class TwoServers(Site):
+class TwoServers(HostSite):
+    environment = {"HEARTH_EVENTS__FLUSH_INTERVAL": "1s"}
+
     def setUp(self):
         self.store = self.work / "store"
         self.first, self.second = self.machine("first"), self.machine("second")
 
-    def machine(self, name):
-        machine = super().machine(name)
-        machine.environment.update(PROMPT_EVENTS)
-        return machine
-
     def found(self, *flags):
-        self.invitation = self.first.start("serve", "--public", FIRST, *flags,
-                                           until=r"(hearth://\S+)\n")[1]
+        self.invitation = self.first.serve_and_invite("--public", FIRST, *flags)
 
     def add_second(self, store):
-        request = self.second.start("serve", "--public", SECOND, "--join", self.invitation,
-                                    "--store", store, until=r"cluster admit '(\S+)'")[1]
+        request = self.second.ask_to_join(SECOND, self.invitation, "--store", store)
         self.first.operate("cluster", "admit", request)
         self.second.said("Hearth serves")
 
@@ -65,7 +58,7 @@ class RetentionTest(TwoServers):
         """A server removes what has expired soon after its start."""
         server.stop()
         kept, expired = self.plant(kept_days), self.plant(expired_days)
-        server.start("serve", until="Hearth serves")
+        server.serve()
         wait_for("the expiry", lambda: not expired.exists())
         server.stop()
         self.assertTrue(kept.exists())
@@ -104,17 +97,13 @@ class RetentionTest(TwoServers):
 
 
 class StoreTest(TwoServers):
-    def test_a_server_does_not_join_without_a_store(self):
+    def test_a_server_joins_only_with_a_store_and_starts_again_without_flags(self):
         self.found()
         self.assertIn("--store", self.second.operate("serve", "--public", SECOND, "--join",
                                                      self.invitation, code=USAGE))
         self.assertFalse(self.second.data.exists())
-
-    def test_servers_with_a_store_each_start_again_without_flags(self):
-        self.found()
         self.add_second(self.second.data / "store")
-        self.second.stop()
-        self.second.start("serve", until="Hearth serves")
+        self.second.serve()
 
     def test_what_a_server_has_stored_follows_it_into_a_shared_store(self):
         self.found()
@@ -122,14 +111,13 @@ class StoreTest(TwoServers):
         own = self.first.data / "store"
         stored = {path.relative_to(own): path.read_bytes() for path in own.glob("events/*/*/*")}
         self.assertTrue(stored)
-        self.first.start("serve", "--store", self.store, until="store.copied")
+        self.first.serve("--store", self.store, until="store.copied")
         self.assertEqual({key: (self.store / key).read_bytes() for key in stored}, stored)
 
 
 class ScriptTest(TwoServers):
     def is_drained(self, server):
-        return '"draining":true' in server.attempt(
-            "node", "status", "--json", "--data", server.data).stdout.replace(" ", "")
+        return '"draining": true' in json.dumps(server.status())
 
     def test_the_last_super_peer_drains_only_with_yes(self):
         self.found()
@@ -196,12 +184,9 @@ class RefusedStartTest(TwoServers):
                 self.assert_refused(gateway, "gateway", "--join", self.invitation, "--account",
                                     "ann", *taken, code=CONFLICT)
 
-    @unittest.skipUnless("HEARTH_OWN_MOUNTS" in os.environ, "it needs namespaces of its own")
+    @needs_namespaces
     def test_the_reserve_stays_whole_on_a_full_disk(self):
-        disk = self.work / "disk"
-        subprocess.run(["mount", "--mkdir", "-t", "tmpfs", "-o", "size=64m", "tmpfs", disk],
-                       check=True)
-        self.addCleanup(subprocess.run, ["umount", "--lazy", disk], check=True)
+        disk = mount_tmpfs(self, self.work / "disk")
         self.addCleanup(self.first.stop)
         self.first.data = disk / "server"
         self.found()
@@ -233,7 +218,4 @@ class DrillTest(TwoServers):
 
 
 if __name__ == "__main__":
-    if "HEARTH_OWN_MOUNTS" not in os.environ and os.geteuid() == 0:
-        os.environ["HEARTH_OWN_MOUNTS"] = "1"
-        os.execvp("unshare", ["unshare", "--mount", sys.executable, *sys.argv])
-    unittest.main(verbosity=2)
+    run_in_namespaces()

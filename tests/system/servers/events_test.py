@@ -5,16 +5,15 @@ import gzip
 import hashlib
 import json
 import os
-import pathlib
 import re
 import shutil
 import signal
 import socket
-import tempfile
 import unittest
 import urllib.request
 
 from cluster import MEDIA, Cluster, alive, media_files, padded_film, wait_for
+from harness import Site
 from people import Person
 from suite import PATIENCE, sweep
 
@@ -39,9 +38,9 @@ def flush(cluster):
     return answers
 
 
-class EventsTest(unittest.TestCase):
+class EventsTest(Site):
     def setUp(self):
-        self.media = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.media = self.work
         (self.media / "Planted folder").mkdir()
         shutil.copy(min(MEDIA.glob("Photos/*/*.jpg")), self.media / "Planted folder")
         padded_film(self.media / "Planted title.mp4", 40)

@@ -1,21 +1,18 @@
 """A cluster that super-peers join and leave."""
 
-import json
 import secrets
-import unittest
 
 from clocks import Clocks
 from cluster import wait_for
-from directory.founding_site import FoundedCluster
+from directory.founding_site import SiteCase
 
 LINGER_S = 15  # How long an idle edge stays after SIGTERM.
 
 
-class FleetCase(unittest.TestCase):
+class FleetCase(SiteCase):
     def found(self, regions, *flags):
         """Each directory has a token of its own, so a test chooses where a member joins."""
-        self.site = FoundedCluster()
-        self.addCleanup(self.close)
+        self.addCleanup(self.kill_all)
         self.clocks = Clocks(self.site.work)
         self.site.environment.update(self.clocks.environment)
         self.site.run("cluster", "init", "fleet", "--out", self.site.root, "--groups", "2")
@@ -31,12 +28,9 @@ class FleetCase(unittest.TestCase):
         for node in self.directories:
             node.ready()
 
-    def close(self):
+    def kill_all(self):
         for node in self.site.nodes:
-            if node.process:
-                node.process.kill()
-                node.process.wait()
-        self.site.close()
+            node.kill()
 
     def sign(self, *flags):
         nodes = self.site.root / "nodes.toml"
@@ -58,7 +52,7 @@ class FleetCase(unittest.TestCase):
         return node.start(*node.flags, *flags)
 
     def listed(self, directory):
-        shown = json.loads(self.site.run("cluster", "nodes", directory.data, "--json").stdout)
+        shown = self.site.ask("cluster", "nodes", directory.data)
         return {node["control"][0] for node in shown["nodes"] if node["role"] == "super-peer"}
 
     def wait_listed(self, members):

@@ -2,35 +2,29 @@
 
 import contextlib
 import hashlib
-import json
 import pathlib
 import re
 import secrets
+import shutil
 import socket
 import subprocess
 import time
 import unittest
-import urllib.error
-import urllib.request
 
 from cluster import free_port, in_background, measured, padded_film, timed, wait_for
-from directory.founding_site import FoundedCluster
+from directory.founding_site import SiteCase
 from harness import AUTH, CONFLICT, USAGE, Household
+from servers.admin_port import admin
 from servers.fleet_site import LINGER_S, FleetCase
 from suite import PATIENCE, long_only
 
 NO_EXIT_FOR_S = 1
+PROOF_TIMEOUT_S = 25
 VIEWER_PAUSE_S = 0.25
 
 
 def readiness(node):
-    opener = urllib.request.build_opener(urllib.request.ProxyHandler({}))
-    url = f"http://{(node.data / 'admin').read_text()}/readyz"
-    try:
-        with opener.open(url, timeout=PATIENCE) as answer:
-            return answer.status
-    except urllib.error.HTTPError as error:
-        return error.code
+    return admin(node.data, "/readyz")[0]
 
 
 class MembershipTest(FleetCase):
@@ -41,8 +35,7 @@ class MembershipTest(FleetCase):
                    for number, token in enumerate(self.tokens)]
         self.wait_listed(members)
 
-        members[0].process.kill()
-        members[0].process.wait()
+        members[0].kill()
         self.wait_listed(members[1:])
         members[0].start(*members[0].flags)
         self.wait_listed(members)
@@ -62,8 +55,8 @@ class MembershipTest(FleetCase):
         self.wait_listed([members[0], members[2]])
         members[1].start(*members[1].flags)
         self.wait_listed(members)
-        status = self.site.run("node", "status", "--data", members[1].data, "--json")
-        self.assertFalse(json.loads(status.stdout)["relay"]["draining"])
+        status = self.site.ask("node", "status", "--data", members[1].data)
+        self.assertFalse(status["relay"]["draining"])
         for node in self.site.nodes:
             self.assertFalse(any(token in node.log() for token in self.tokens))
 
@@ -105,8 +98,7 @@ class MembershipTest(FleetCase):
 
         # With every directory down, a listed member still starts.
         directory.stop()
-        late.process.kill()
-        late.process.wait()
+        late.kill()
         late.log_file.unlink()
         late.start(*late.flags).ready()
 
@@ -144,6 +136,57 @@ class MembershipTest(FleetCase):
         self.assertEqual(edge.process.wait(PATIENCE), 0)
 
 
+class SignatureTest(FleetCase):
+    """A root key signs new lists, which lack the members that have joined with a token."""
+
+    def test_a_routine_signature_evicts_only_the_member_whose_token_is_gone(self):
+        self.found(["eu"])
+        directory, old_token = self.directories[0], secrets.token_hex(32)
+        (directory.place / "token").write_text(f"{self.tokens[0]}\n{old_token}\n")
+        wait_for("both tokens", lambda: "fleet.tokens" in directory.log())
+        kept, evicted = self.join("kept").ready(), self.join("evicted", token=old_token).ready()
+        self.wait_listed([kept, evicted])
+        (directory.place / "token").write_text(self.tokens[0])
+        wait_for("one token", lambda: directory.log().count("fleet.tokens") == 2)
+
+        self.sign()
+        for node in (kept, directory):
+            node.take_files()
+        wait_for("the proofs", lambda: directory.metric(
+            r'hearth_fleet_changes_total\{change="refused"\}') > 0, pause=0.3)
+        wait_for("the one proof", lambda: (directory.data / "owed_proofs").read_text().split() == [
+            "2", evicted.id()])
+        directory.stop()
+        directory.start("--join-token-file", directory.place / "token")
+        self.clocks.hurry_until("the eviction", lambda: "fleet.struck" in directory.log(),
+                                PROOF_TIMEOUT_S)
+        self.wait_listed([kept])
+        self.assertEqual(kept.metric("hearth_node_list_serial"), 2)
+        self.assertEqual(directory.log().count("fleet.added"), 2, "nobody joined a second time")
+        self.assertNotIn(kept.id(), (self.site.root / "signed_nodes.toml").read_text())
+
+        self.site.run("cluster", "replace-root", self.site.root / "root-1.key", "--root",
+                      self.site.root / "root-2.key", "--out", self.site.root / "root-3.key",
+                      "--data", self.site.root, "--yes")
+        directory.take_files()
+        wait_for("the member to join again", lambda: directory.log().count("fleet.added") == 3)
+
+    def test_members_find_a_restored_directory_through_their_file(self):
+        self.found(["eu"])
+        members = [self.join("relay").ready(), self.join("edge", role="edge").ready()]
+        lost = self.directories.pop()
+        lost.stop()
+        new = self.site.node("directory", "new", "eu")
+        self.blocks, self.directories = [new.block()], [new]
+        self.sign()
+        for node in (new, *members):
+            node.take_files()
+        shutil.copy(lost.place / "token", new.place)
+        new.start("--join-token-file", new.place / "token").ready()
+        self.wait_listed(members[:1])
+        wait_for("the edge's new permit", lambda: "fleet.permitted" in new.log())
+
+
 @long_only  # crash_test.py drains a super-peer under a stream too.
 class StreamTest(FleetCase):
     def test_a_stream_outlives_its_super_peer_and_a_new_one_carries_it(self):
@@ -155,7 +198,7 @@ class StreamTest(FleetCase):
         household = Household(self.site.work / "ann", self.site.root / "invitation", media)
         household.environment.update(self.clocks.environment)
         self.addCleanup(household.stop)
-        household.join()
+        household.join().home.settle()
         item = wait_for("the film", lambda: household.find("colours"), pause=0.5)
 
         def watch():
@@ -193,8 +236,7 @@ class StreamTest(FleetCase):
         self.clocks.hurry_until("the drain", has_exited, 70)
         self.assertEqual(old.process.returncode, 0)
         self.assertLess(max(carried), item["size"], "the stream had to move")
-        used = json.loads(self.site.run("cluster", "quota", "ann", "--json",
-                                        "--data", self.directories[0].data).stdout)
+        used = self.site.ask("cluster", "quota", "ann", "--data", self.directories[0].data)
         self.assertGreaterEqual(used["toPlayers"] + used["toHomes"], max(carried))
         self.assertIn("fleet.left", old.log())
         self.wait_listed([new])
@@ -210,15 +252,14 @@ class StreamTest(FleetCase):
             self.assertTrue(first + answer.read() == film.read_bytes())
 
 
-class InventoryTest(unittest.TestCase):
+class InventoryTest(SiteCase):
     def test_the_inventory_for_kubectl_can_run_the_drill_of_the_manual(self):
         source = pathlib.Path(__file__).resolve().parents[3]
-        site = FoundedCluster()
-        self.addCleanup(site.close)
-        drill = site.work / "region-loss.toml"
+        drill = self.site.work / "region-loss.toml"
         manual = (source / "docs/drills/deployed.md").read_text()
         drill.write_text(re.search(r"```toml\n(.*?)```", manual, re.DOTALL)[1])
-        checked = site.run("drill", "check", drill, "--on", source / "deploy/drills/kubectl.toml")
+        checked = self.site.run("drill", "check", drill,
+                                "--on", source / "deploy/drills/kubectl.toml")
         self.assertIn("valid", checked.stdout)
 
 

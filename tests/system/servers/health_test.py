@@ -8,9 +8,10 @@ import signal
 import unittest
 
 from cluster import FILMS, Cluster, wait_for
-from directory.founding_site import FoundedCluster
-from harness import DEGRADED, OK, Machine, Site
+from directory.founding_site import SiteCase
+from harness import DEGRADED, OK, Machine
 from servers.admin_port import admin
+from servers.host import HostSite
 
 FAILED = 1
 
@@ -29,7 +30,7 @@ def eventually(ask, *words):
     return said[-1]
 
 
-class DoctorTest(Site):
+class DoctorTest(HostSite):
     def setUp(self):
         self.server, self.home, self.laptop = map(self.machine, ("server", "home", "laptop"))
         self.media = self.work / "media"
@@ -53,19 +54,16 @@ class DoctorTest(Site):
         self.assert_broken(laptop, "joined", "--join")
         laptop.run("doctor", code=FAILED)
         self.media.mkdir()
-        invitation = server.start("serve", "--public", "localhost:21000", until=r"hearth://\S+")
-        joining = ["--join", invitation.group(), "--admin", "127.0.0.1:0"]
-        home.start("home", *joining, "--account", "ann", "--name", "Attic", "--media", self.media,
-                   until="node.ready")
-        code = laptop.start("gateway", *joining, "--http", "127.0.0.1:0", until=r"code +(\S+)")
-        home.run("pair", code.group(1), "--yes")
+        invitation = server.serve_and_invite("--public", "localhost:21000")
+        home.start_home(invitation, "--name", "Attic", media=self.media)
+        laptop.start_gateway(invitation, home)
         self.break_media()
-        self.assertNotIn("health.failed", (home.folder / "log").read_text())
+        self.assertNotIn("health.failed", home.log())
         self.operate_on_the_server_folder()
         self.break_super_peer()
         self.stop_each_process()
 
-        home.run("device", "revoke", json.loads(laptop.run("node", "status", "--json"))["id"])
+        home.run("device", "revoke", laptop.ask("node", "status")["id"])
         self.assert_broken(laptop, "device", "revoked")
         home.run("device", "revoke", "Attic")
         self.assert_broken(home, "device", "this home is in no account")
@@ -87,10 +85,9 @@ class DoctorTest(Site):
         server = self.server
         self.assertIn("has a quorum", server.run("doctor"))
         self.assertIn("healthy", server.operate("cluster", "check"))
-        self.assertTrue(json.loads(server.operate("node", "status", "--json"))["healthy"])
+        self.assertTrue(server.show("node", "status")["healthy"])
         server.operate("cluster", "quota", "ann")
-        server.run("cluster", "export-key", "key")
-        server.operate("cluster", "export", "--to", server.folder, "--key", "key.pub")
+        server.export(server.folder)
         for machine in (server, self.home, self.laptop):
             self.assertIn("localhost:21001", machine.run("cluster", "nodes"))
 
@@ -126,7 +123,7 @@ class DoctorTest(Site):
         server.stop()
         self.assert_broken(server, "server", "hearth serve", "--data", server.data)
         self.assert_broken(laptop, "ports", "localhost:21001")
-        server.start("serve", until="hearth://")
+        server.serve_and_invite()
         home.stop()
         self.assert_broken(home, "home", "does not run", "--data", home.data)
         self.assert_broken(laptop, "home", "is offline")
@@ -137,7 +134,7 @@ class DoctorTest(Site):
         self.assert_plays(laptop)
 
     def test_names_a_host_that_does_not_resolve(self):
-        self.server.start("serve", "--public", "hearth.invalid:21000", until="hearth://")
+        self.server.serve_and_invite("--public", "hearth.invalid:21000")
         self.assert_broken(self.server, "dns", "hearth.invalid")
 
     def test_reaches_media_under_hearth_up(self):
@@ -147,10 +144,9 @@ class DoctorTest(Site):
         self.assert_plays(self.laptop)
 
 
-class OperatorTest(unittest.TestCase):
+class OperatorTest(SiteCase):
     def setUp(self):
-        self.site = FoundedCluster()
-        self.addCleanup(self.site.close)
+        super().setUp()
         self.operator = Machine(self.site.work / "operator")
 
     def sign(self, blocks, *flags):
@@ -185,8 +181,7 @@ class OperatorTest(unittest.TestCase):
         self.check(eu, "healthy")
 
         old = ap.id()[:8]
-        ap.process.kill()
-        ap.process.wait()
+        ap.kill()
         for file in (ap.data / "log").glob("**/*.log"):
             os.truncate(file, 0)
         why = ap.refused()[1]

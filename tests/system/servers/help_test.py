@@ -4,26 +4,31 @@ import json
 import pathlib
 import shlex
 import sys
-import tempfile
 import unittest
 
 from cluster import PROGRAM
-from harness import Machine
+from harness import Site
 
 sys.path.append(str(pathlib.Path(__file__).parents[3] / "deploy/manual"))
 from command_tree import output_of, read_commands
 
+LISTED = {"hearth", "up", "home", "super-peer", "directory", "gateway", "version", "homes",
+          "library ls", "get", "node init", "node show", "node status", "node drain",
+          "node undrain", "cluster init", "cluster sign", "cluster nodes", "cluster quota",
+          "config check", "config show"}
 
-class HelpTest(unittest.TestCase):
+
+class HelpTest(Site):
     def setUp(self):
-        self.pc = Machine(pathlib.Path(self.enterContext(tempfile.TemporaryDirectory())) / "pc")
-        self.addCleanup(self.pc.stop)
+        self.pc = self.machine("pc")
 
     def test_every_command_has_an_example_with_its_own_flags(self):
         commands = list(read_commands(PROGRAM))
         self.assertGreater(len(commands), 150)
+        self.assertLessEqual(LISTED, {each.path.removeprefix("hearth ") for each in commands})
         for command in commands:
             text = output_of(PROGRAM, *command.path.split()[1:], "--help")
+            self.assertIn("--help", text, command.path)
             examples = text.partition("Examples:\n")[2].partition("\n\n")[0].splitlines()
             self.assertTrue(examples, command.path)
             for example in [] if command.subcommands else examples:

@@ -1,12 +1,11 @@
 """Commands take files and values as people save, pipe and type them, and refuse the excessive."""
 
 import os
-import pathlib
 import subprocess
-import tempfile
 import unittest
 
 from cluster import FILMS, PROGRAM, Cluster
+from harness import Site
 from people import OK, USAGE, Person, Waiting
 from suite import PATIENCE
 
@@ -17,9 +16,8 @@ READERS = (*TOML_READERS, "homes --ready-file {}", "device ls --join {}",
            "cluster nodes {} --cluster cluster.toml")
 
 
-class FilesTest(unittest.TestCase):
+class FilesTest(Site):
     def setUp(self):
-        self.work = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
         self.expect(OK, "hearth cluster init demo --out . && hearth node init directory --data d &&"
                     "hearth node show --data d --region eu --control-address 127.0.0.1:24374"
                     " > nodes.toml")

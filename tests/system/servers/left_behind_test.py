@@ -9,9 +9,10 @@ import unittest
 
 from cluster import wait_for
 from harness import AUTH, CONFLICT, USAGE
-from servers.root_site import RootSite
+from servers.root_site import ADDRESS, RootSite
 
 SECOND, THIRD = "127.0.0.2:21100", "127.0.0.3:21200"
+DOMAIN = ("--domain", "homes.localhost", "--edge-port", "21443")
 NOBODY = 65534
 
 
@@ -28,23 +29,9 @@ def files_in(folder):
 
 
 class LeftBehindTest(RootSite):
-    def add(self, name, address, *flags):
-        server = self.machine(name)
-        server.request = server.start("serve", "--public", address, "--join", self.invitation,
-                                      "--store", server.data / "store", *flags,
-                                      until=r"cluster admit '(\S+)' --root").group(1)
-        self.signed("admit", server.request, "--yes")
-        server.said("Hearth serves")
-        return server
-
-    def signed(self, *arguments, **expected):
-        return self.server.operate("cluster", *arguments, "--root", self.work / "root-1.key",
-                                   **expected)
-
     def sign_up(self, *names):
         for name in names:
-            self.machine(name).run("account", "create", name, "--recovery-key-file", "key",
-                                   "--join", self.invitation)
+            self.machine(name).sign_up("--join", self.invitation)
 
     def servers_on_the_page(self):
         with socket.socket(socket.AF_UNIX, socket.SOCK_SEQPACKET) as desk:
@@ -70,7 +57,7 @@ class LeftBehindTest(RootSite):
         self.assertEqual((self.server.data / "node_list").read_bytes(), listed)
         self.assertIn("cluster admit", self.signed("recover", "--yes-lose", name))
         self.assertIn("nothing to do", self.signed("recover"))
-        self.server.start("serve", until="Hearth serves")
+        self.server.serve()
         self.sign_up("cid")
         self.assertEqual(self.server.operate("cluster", "history").count(" recover "), 1)
 
@@ -83,10 +70,10 @@ class LeftBehindTest(RootSite):
 
         self.add("empty", SECOND)
         self.sign_up("dan")
-        wait_for("a healthy cluster", lambda: self.check().returncode == 0, pause=0.5)
+        wait_for("a healthy cluster", lambda: self.server.check().returncode == 0, pause=0.5)
 
     def test_a_retired_server_refuses_phones_until_it_is_admitted_again(self):
-        second = self.add("second", SECOND, "--domain", "homes.localhost", "--edge-port", "21443")
+        second = self.add("second", SECOND, *DOMAIN)
         wait_for("its edge", lambda: any(each["role"] == "edge" and each["up"]
                                          for each in self.servers_on_the_page()), pause=0.5)
         self.signed("retire", SECOND, "--yes")
@@ -103,18 +90,31 @@ class LeftBehindTest(RootSite):
         self.signed("retire", SECOND, "--yes")
         second.stop()
         self.sign_up("ann")
-        second.start("serve", "--public", SECOND, "--join", self.invitation, until="cluster admit")
+        second.serve("--public", SECOND, "--join", self.invitation, until="cluster admit")
         self.signed("admit", second.request)
 
     def test_a_super_peer_keeps_its_new_keys_although_no_root_key_signs_them(self):
         self.server.stop()
         shutil.rmtree(self.server.data / "super-peer")
-        self.server.start("serve", until="Hearth serves")
+        self.server.serve()
         self.add("second", SECOND)
         self.server.await_roles()
-        shown = json.loads(self.server.operate("cluster", "nodes", "--json"))
-        own = self.server.run("node", "status", "--json", "--data", self.server.data / "super-peer")
-        self.assertIn(json.loads(own)["id"], [node["id"] for node in shown["nodes"]])
+        own = self.server.ask("node", "status", "--data", self.server.data / "super-peer")["id"]
+        self.assertIn(own, [node["id"] for node in self.server.show("cluster", "nodes")["nodes"]])
+
+    def test_an_empty_disk_founds_no_second_cluster_under_a_domain_in_use(self):
+        self.server.serve(*DOMAIN)
+        empty = self.machine("empty")
+        self.assertIn("--join", empty.operate("serve", "--public", SECOND, *DOMAIN,
+                                              "--edge-listen", "21444", code=CONFLICT))
+        self.assertFalse(empty.data.exists())
+
+        # Where no edge answers, it founds, and the first cluster then notices its edge.
+        self.server.stop()
+        empty.serve("--public", SECOND, *DOMAIN)
+        self.server.serve("--public", ADDRESS, "--edge-listen", "21444")
+        wait_for("the finding", lambda: "belongs to another cluster" in self.server.check().stdout,
+                 pause=0.5)
 
     @unittest.skipUnless(os.stat("/").st_uid == os.geteuid(), "it needs root")
     def test_an_export_as_another_user_writes_nothing(self):

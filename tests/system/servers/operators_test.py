@@ -17,11 +17,9 @@ import unittest
 from clocks import Clocks
 from cluster import PROGRAM, wait_for
 from directory.founding_site import FoundedCluster
-from harness import CONFLICT, USAGE
+from harness import CONFLICT, NOT_FOUND, TRY_AGAIN, USAGE
 from servers.admin_port import admin
 from suite import PATIENCE, POLL_S
-
-NOT_FOUND, TRY_AGAIN = 3, 75
 
 
 class Operator:
@@ -32,6 +30,9 @@ class Operator:
     def signs(self, *arguments):
         return ["cluster", "sign", *arguments, "--root", self.key, "--out",
                 self.folder / "node_list", "--cluster", self.folder / "cluster.toml"]
+
+    def hand_list_to(self, node):
+        shutil.copy(self.folder / "node_list", node.place / "new").rename(node.place / "node_list")
 
     def list_bytes(self):
         return (self.folder / "node_list").read_bytes()
@@ -65,13 +66,12 @@ class Service:
         return node
 
     def json(self, *arguments):
-        return json.loads(self.site.run("cluster", *arguments, "--json").stdout)
+        return self.site.ask("cluster", *arguments)
 
     def state_at(self, node):
         if not (node.data / "operator.sock").exists():
             return None
-        ended = subprocess.run([PROGRAM, "cluster", "status", "--data", node.data, "--json"],
-                               env=self.site.environment, capture_output=True, check=False)
+        ended = self.site.attempt("cluster", "status", "--data", node.data, "--json")
         shown = json.loads(ended.stdout or "{}").get("directories", [])
         return {(each["id"], each["votes"] and each["takesPart"], each["region"]) for each in shown}
 
@@ -194,9 +194,8 @@ class OperatorsTest(unittest.TestCase):
         for node in service.voters:
             node.take_files()
         new.start().ready()
-        wait_for("the replacement", lambda: subprocess.run(
-            [PROGRAM, "cluster", "member", "replace", lost.id(), new.id(), "--data", new.data],
-            env=site.environment, capture_output=True, check=False).returncode == 0, pause=0.5)
+        replace = ("cluster", "member", "replace", lost.id(), new.id(), "--data", new.data)
+        wait_for("the replacement", lambda: site.attempt(*replace).returncode == 0, pause=0.5)
         for seed in range(2):
             service.sign_stale_file(random.Random(seed))
 
@@ -251,8 +250,7 @@ class OperatorsTest(unittest.TestCase):
         self.assertRegex(said, f"(?s){old.id()[:8]}.*{new.id()[:8]}.*is not in force")
         self.assertEqual(ann.list_bytes(), before)
         service.site.run(*ann.signs("--keep", "others"))
-        shutil.copy(ann.folder / "node_list", at.place / "new")
-        (at.place / "new").rename(at.place / "node_list")
+        ann.hand_list_to(at)
         wait_for("the renewal", lambda: service.json("nodes", old.data)["serial"] == 202, pause=0.2)
         service.assert_as_named()
 
@@ -317,8 +315,7 @@ class OperatorsTest(unittest.TestCase):
             nodes.write(service.site.node("super-peer", "relay", "eu").block())
         service.site.run(*ben.signs(ben.folder / "nodes.toml"))
         for operator, event in ((ann, "node_list.taken"), (ben, "another list has its serial")):
-            shutil.copy(operator.folder / "node_list", at.place / "new")
-            (at.place / "new").rename(at.place / "node_list")
+            operator.hand_list_to(at)
             wait_for(event, lambda event=event: event in at.log())
         at.stop()
         at.start()

@@ -61,7 +61,7 @@ class OverloadTest(ClusterTest):
                 status, body = admin(pathlib.Path(server["data"]), "/readyz")
                 self.assertEqual(status, 200)
                 self.assertIn("overload", [each["check"] for each in json.loads(body)["problems"]])
-                check = wait_for("a finding", lambda role=role: self.check_naming(role))
+                check = wait_for("a finding", lambda role=role: self.check_naming(role), pause=0.2)
                 self.assertEqual(check.returncode, DEGRADED)
         item = self.cluster.media_items()[0]
         self.assertEqual(len(self.cluster.fetch(item)), item["size"])

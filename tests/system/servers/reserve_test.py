@@ -1,35 +1,25 @@
 """Every role that runs by itself starts on a full disk, and `cluster check` names a server's."""
 
-import contextlib
 import json
-import os
-import pathlib
-import subprocess
-import sys
-import tempfile
-import unittest
 
 from cluster import ALBUM, free_port, wait_for
-from harness import DEGRADED, OK, Machine
+from harness import DEGRADED, OK
+from servers.host import HostSite
+from servers.namespaces import fill, mount_tmpfs, needs_namespaces, run_in_namespaces
 
 
-@unittest.skipUnless("HEARTH_OWN_MOUNTS" in os.environ, "may not mount")
-class ReserveTest(unittest.TestCase):
+@needs_namespaces
+class ReserveTest(HostSite):
     def setUp(self):
-        self.work = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory(prefix="hearth-")))
-        self.operator = Machine(self.work / "operator")
+        self.operator = self.machine("operator")
         self.trust = ("--cluster", self.operator.folder / "cluster.toml",
                       "--node-list", self.operator.folder / "node_list")
         self.commands = {}
 
-    def machine(self, name, role, *flags):
+    def node(self, name, role, *flags):
         """Its data folder is on a disk of its own."""
-        machine = Machine(self.work / name)
-        disk = machine.folder / "disk"
-        subprocess.run(["mount", "--mkdir", "-t", "tmpfs", "-o", "size=64m", "tmpfs", disk],
-                       check=True)
-        self.addCleanup(subprocess.run, ["umount", "--lazy", disk], check=True)
-        self.addCleanup(machine.stop)
+        disk = mount_tmpfs(self, self.work / f"{name}-disk")
+        machine = self.machine(name)
         machine.data = disk / name
         self.commands[machine] = (role, *flags, "--admin", "127.0.0.1:0", *self.trust)
         return machine
@@ -41,14 +31,14 @@ class ReserveTest(unittest.TestCase):
         for name, role in (("one", "directory"), ("two", "directory"), ("relay", "super-peer")):
             control, data = (f"127.0.0.1:{free_port()}" for _ in range(2))
             relays = role == "super-peer"
-            node = self.machine(name, role, "--listen", control, *["--data-listen", data] * relays)
+            node = self.node(name, role, "--listen", control, *["--data-listen", data] * relays)
             node.operate("node", "init", role)
             blocks.append(node.operate("node", "show", "--region", "eu", "--control-address",
                                        control, *["--data-address", data] * relays))
         (self.operator.folder / "nodes.toml").write_text("\n".join(blocks))
         self.operator.run("cluster", "sign", "nodes.toml", "--root", "root-1.key")
-        edge = self.machine("edge", "edge", "--listen", f"127.0.0.1:{free_port()}")
-        identity = json.loads(edge.operate("node", "init", "edge", "--json"))["id"]
+        edge = self.node("edge", "edge", "--listen", f"127.0.0.1:{free_port()}")
+        identity = edge.show("node", "init", "edge")["id"]
         node.operate("cluster", "permit-edge", identity, "--domain", "homes.example.net", "--out",
                      edge.data / "permit")
         for machine, command in self.commands.items():
@@ -56,7 +46,7 @@ class ReserveTest(unittest.TestCase):
         return list(self.commands)
 
     def enrol(self, name, role, *flags):
-        machine = self.machine(name, role, "--http", "127.0.0.1:0", *flags)
+        machine = self.node(name, role, "--http", "127.0.0.1:0", *flags)
         code = machine.start(*self.commands[machine], "--pair", until=r"code +(\S+)\n")[1]
         self.operator.run("pair", code, "--yes", *self.trust)
         machine.said("node.ready")
@@ -64,20 +54,17 @@ class ReserveTest(unittest.TestCase):
 
     def test_every_role_starts_again_and_the_check_names_the_disks(self):
         def findings(code):
-            checked = asked.attempt("cluster", "check", "--json", "--data", asked.data)
+            checked = asked.check("--json")
             return checked.returncode == code and str(json.loads(checked.stdout)["findings"])
 
         servers = self.found()
         asked = servers[0]
         wait_for("health", lambda: findings(OK), pause=0.5)
-        self.operator.run("account", "create", "ann", "--recovery-key-file", "key", *self.trust)
+        self.operator.sign_up(*self.trust)
         machines = [*servers, self.enrol("home", "home", "--media", ALBUM),
                     self.enrol("gateway", "gateway")]
         for machine in machines:
-            with (open(machine.data.parent / "filler", "wb", buffering=0) as filler,
-                  contextlib.suppress(OSError)):
-                while True:
-                    filler.write(bytes(1 << 16))
+            fill(machine.data.parent)
             machine.process.kill()
             machine.process.wait()
             machine.start(*self.commands[machine], until="node.ready")
@@ -90,7 +77,4 @@ class ReserveTest(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    if "HEARTH_OWN_MOUNTS" not in os.environ and os.geteuid() == 0:
-        os.environ["HEARTH_OWN_MOUNTS"] = "1"
-        os.execvp("unshare", ["unshare", "--mount", sys.executable, *sys.argv])
-    unittest.main(verbosity=2)
+    run_in_namespaces()

@@ -2,13 +2,12 @@
 
 import base64
 import json
-import pathlib
 import re
 import shutil
-import tempfile
 import unittest
 
 from cluster import ALBUM, MEDIA, Cluster, media_files, wait_for
+from harness import Site
 from people import OK, Person, Waiting
 from suite import PATIENCE, sweep
 
@@ -31,17 +30,13 @@ def spellings(secret):
         yield base64.urlsafe_b64encode(part).decode().rstrip("=")[:-1]
 
 
-class SecretsTest(unittest.TestCase):
+class SecretsTest(Site):
     def setUp(self):
-        self.work = pathlib.Path(tempfile.mkdtemp(prefix="hearth-secrets-"))
         self.folder = self.work / "media"
         shutil.copytree(sweep(ALBUM, MEDIA / "Music"), self.folder)
         self.cluster = Cluster([self.folder], options=("--log-level", "debug")).start()
+        self.addCleanup(self.cluster.close)
         self.people, self.logs, self.codes = [], [], []
-
-    def tearDown(self):
-        self.cluster.close()
-        shutil.rmtree(self.work, ignore_errors=True)
 
     def person(self, name):
         self.people.append(Person(self.cluster, self.work, name))

@@ -3,25 +3,23 @@
 import re
 
 from cluster import ALBUM, wait_for
-from harness import OK, USAGE, Site
+from harness import OK, USAGE
+from servers.host import HostSite
 
 
-class ServeSite(Site):
+class ServeSite(HostSite):
     """One server, to which a test adds others and a household."""
 
     def setUp(self):
-        self.invitation = self.serve(name="first")
+        self.server = self.machine("first")
+        self.invitation = self.server.serve_and_invite("--public", "localhost:21000")
 
     def sign_up(self, name, *flags, code=OK):
-        return self.machine(name).run("account", "create", name, "--recovery-key-file", "key",
-                                      *flags, code=code)
+        return self.machine(name).sign_up(*flags, code=code)
 
     def home_and_laptop(self):
-        home, laptop = self.machine("home"), self.machine("laptop")
-        joining = ["--join", self.invitation, "--admin", "127.0.0.1:0"]
-        home.start("home", *joining, "--account", "ann", "--media", ALBUM, until="node.ready")
-        code = laptop.start("gateway", *joining, "--http", "127.0.0.1:0", until=r"code +(\S+)")
-        home.run("pair", code.group(1), "--yes")
+        home = self.machine("home").start_home(self.invitation)
+        laptop = self.machine("laptop").start_gateway(self.invitation, home)
         self.assert_plays(laptop)
         return home, laptop
 
@@ -38,9 +36,7 @@ class ServeSite(Site):
 
     def add_server(self, name, address, admitter, *flags):
         server = self.machine(name)
-        request = server.start("serve", "--public", address, "--join", self.invitation,
-                               "--store", server.data / "store",
-                               until=r"cluster admit '(\S+)'").group(1)
+        request = server.ask_to_join(address, self.invitation)
         self.assertIn("mistyped", admitter.operate("cluster", "admit", request[:-1], code=USAGE))
         for _ in range(2):
             self.assertIn(address, admitter.operate("cluster", "admit", request, *flags))

@@ -12,6 +12,8 @@ from harness import AUTH, CONFLICT, DEGRADED, NOT_FOUND, OK, UNREACHABLE, USAGE
 from servers.serve_site import ServeSite
 from suite import long_only
 
+DOMAIN = ("--domain", "homes.example", "--edge-port", "21443")
+
 
 class ServeTest(ServeSite):
     def test_only_the_current_invitation_creates_accounts(self):
@@ -29,7 +31,7 @@ class ServeTest(ServeSite):
         for machine in (self.server, home):
             machine.stop()
         home.start("home", "--join", self.invitation, "--account", "ann", until="node.ready")
-        self.assertEqual(self.server.start("serve", until=r"hearth://\S+").group(), replaced)
+        self.assertEqual(self.server.serve_and_invite(), replaced)
         self.assert_plays(laptop)
 
     def test_a_revocation_returns_to_a_restored_server_with_its_time(self):
@@ -37,7 +39,7 @@ class ServeTest(ServeSite):
         self.server.stop()
         backup = shutil.copytree(self.server.data, self.work / "backup",
                                  ignore=shutil.ignore_patterns("*.sock"))
-        self.server.start("serve", until="Hearth serves")
+        self.server.serve()
         wait_for("the home", lambda: home.attempt("library", "ls").returncode == OK, pause=0.5)
         home.run("device", "revoke", "--all")
         audit = home.run("account", "audit", "--json")
@@ -47,7 +49,7 @@ class ServeTest(ServeSite):
         shutil.rmtree(self.server.data)
         shutil.move(backup, self.server.data)
         wait_for("a later second", lambda: time.monotonic() > audited + 1)
-        self.server.start("serve", until="Hearth serves")
+        self.server.serve()
         wait_for("the same audit",
                  lambda: home.attempt("account", "audit", "--json").stdout.strip() == audit,
                  pause=1)
@@ -80,16 +82,12 @@ class ServeTest(ServeSite):
             "gateway", "--join", self.invitation.replace(fingerprint, "0" * 32), code=CONFLICT))
 
     def test_a_later_servers_export_brings_back_the_first_with_its_edge(self):
-        self.server.stop()
-        self.server.start("serve", "--domain", "homes.example", "--edge-port", "21443",
-                          until="hearth://")
+        self.server.serve_and_invite(*DOMAIN)
         ann = self.machine("ann")
-        ann.run("account", "create", "ann", "--recovery-key-file", "key", "--join", self.invitation)
+        ann.sign_up("--join", self.invitation)
         second = self.add_server("second", "localhost:21100", self.server)
-        key, store, lost = self.work / "exports.key", self.work / "store", self.server.data
-        store.mkdir()
-        second.run("cluster", "export-key", key)
-        second.operate("cluster", "export", "--to", store, "--key", f"{key}.pub")
+        key, store = second.export(self.work)
+        lost = self.server.data
         second.stop()
         self.server.stop()
 
@@ -107,24 +105,20 @@ class ServeTest(ServeSite):
         new.run("cluster", "sign", "nodes.toml", "--root", lost / "root-1.key")
         name = re.search(r'"(hearth-\w+)"', (lost / "cluster.toml").read_text())[1]
         new.operate("cluster", "restore", "--from", store, "--key", key, "--yes-lose", name)
-        new.start("serve", until="hearth://")
+        new.serve_and_invite()
         socket.create_connection(("localhost", 21443)).close()
         self.assertIn("ann", ann.run("account", "show"))
 
     def test_one_command_rebuilds_a_server_with_all_that_it_remembered(self):
         lost, objects = self.server.data, self.work / "objects"
-        key, store = self.work / "exports.key", self.work / "store"
-        store.mkdir()
         self.server.stop()
         settings = lost / "cluster.toml"
         settings.write_text(settings.read_text().replace("quota_bytes = 0", "quota_bytes = 777000"))
-        self.server.start("serve", "--domain", "homes.example", "--edge-port", "21443", "--store",
-                          objects, until="hearth://")
+        self.server.serve_and_invite(*DOMAIN, "--store", objects)
         ann = self.machine("ann")
-        ann.run("account", "create", "ann", "--recovery-key-file", "key", "--join", self.invitation)
+        ann.sign_up("--join", self.invitation)
         invitation = self.server.operate("invite", "--replace")
-        self.server.run("cluster", "export-key", key)
-        self.server.operate("cluster", "export", "--to", store, "--key", f"{key}.pub")
+        key, store = self.server.export(self.work)
         (saved,) = store.glob("*/server-*")
         self.assertNotIn(invitation[-32:].encode(), saved.read_bytes())
         second = self.add_server("second", "localhost:21100", self.server)
@@ -152,12 +146,11 @@ class ServeTest(ServeSite):
 
         self.assertIn("homes.example:21443", new.operate(*restore, *confirm))
         self.assertIn("nothing to do", new.operate(*restore, *confirm))
-        self.assertEqual(new.start("serve", until=r"hearth://\S+").group(), invitation)
+        self.assertEqual(new.serve_and_invite(), invitation)
         socket.create_connection(("localhost", 21443)).close()
         self.assertIn(str(objects), (new.data / "store.toml").read_text())
         self.assertIn("ann", ann.run("account", "show"))
-        self.assertEqual(json.loads(new.operate("cluster", "quota", "ann", "--json"))["quota"],
-                         777000)
+        self.assertEqual(new.show("cluster", "quota", "ann")["quota"], 777000)
         self.assertIn("was replaced", self.sign_up("late", "--join", self.invitation, code=AUTH))
         new.await_roles()
         self.assertIn("has not exported", new.operate("cluster", "check"))
@@ -169,11 +162,8 @@ class ServeTest(ServeSite):
     @long_only  # server_machine_test.py checks the records of two servers too.
     def test_several_servers_get_an_address_record_each(self):
         self.add_server("second", "127.0.0.2:21100", self.server)
-        self.server.stop()
-        self.server.start("serve", "--domain", "homes.example", "--edge-port", "21443",
-                          until="hearth https on")
-        records = re.findall(r"\*\.homes\.example\. +(A|CNAME) +(\S+)",
-                             (self.server.folder / "log").read_text())
+        self.server.serve(*DOMAIN, until="hearth https on")
+        records = re.findall(r"\*\.homes\.example\. +(A|CNAME) +(\S+)", self.server.log())
         self.assertEqual(records, [("A", "127.0.0.1"), ("A", "127.0.0.2")])
 
     def test_check_notices_a_domain_without_an_edge(self):
@@ -187,8 +177,7 @@ class ServeTest(ServeSite):
         laptop.stop()
         second = self.add_server("second", "localhost:21100", self.server)
         replaced = second.operate("invite", "--replace")
-        second.stop()
-        second.start("serve", "--join", self.invitation, until=replaced[-32:])
+        second.serve("--join", self.invitation, until=replaced[-32:])
         root = shutil.move(self.server.data / "root-2.key", self.work)
         self.add_server("third", "127.0.0.1:21200", second, "--root", root, "--yes")
         self.server.stop()

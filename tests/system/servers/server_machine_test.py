@@ -1,20 +1,19 @@
 """`hearth serve` on a machine as people have it: behind a router, with its name in /etc/hosts, with
 a proxy or another web server, and with a full disk. `./dev journey service` has real proxies."""
 
-import contextlib
 import json
-import os
 import pathlib
 import socket
 import subprocess
-import sys
 import tempfile
 import threading
-import unittest
 import urllib.request
 
 from cluster import wait_for
-from harness import CONFLICT, DEGRADED, USAGE, Site
+from harness import CONFLICT, DEGRADED, USAGE
+from servers.admin_port import admin
+from servers.host import HostSite
+from servers.namespaces import fill, mount_tmpfs, needs_namespaces, run_in_namespaces
 from suite import PATIENCE
 
 DOMAIN = "homes.example.net"
@@ -45,8 +44,8 @@ def servers_reached():
         return sum(region["serversRunning"] for region in json.load(answer)["regions"])
 
 
-@unittest.skipUnless("HEARTH_OWN_MOUNTS" in os.environ, "it needs namespaces of its own")
-class ServerMachineTest(Site):
+@needs_namespaces
+class ServerMachineTest(HostSite):
     @classmethod
     def setUpClass(cls):
         """Packets for the public address go to a router that never answers."""
@@ -68,15 +67,13 @@ class ServerMachineTest(Site):
         self.server = self.machine("server")
 
     def serve(self, *flags):
-        self.server.stop()
-        return self.server.start("serve", *flags, until=r"(?s)Hearth serves.*root keys")[0]
+        return self.server.serve(*flags, until=r"(?s)Hearth serves.*root keys")[0]
 
     def test_the_roles_reach_each_other_without_the_router(self):
         self.assertIn(f"`{PRIVATE} {NAME}`", self.serve("--public", NAME, "--domain", DOMAIN))
         wait_for("a ready edge", lambda: exchange(80, GET.replace(b"status.json", b"healthz"))
                  == b"HTTP/1.1 200", pause=0.2)
-        self.machine("ann").run("account", "create", "ann", "--recovery-key-file", "key", "--join",
-                                self.server.operate("invite"))
+        self.machine("ann").sign_up("--join", self.server.operate("invite"))
         wait_for("the edge's directory", lambda: servers_reached() == 2, pause=0.2)
         self.server.await_roles()
         self.assertEqual(self.server.operate("cluster", "check").count("NAT loopback"), 2)
@@ -87,10 +84,8 @@ class ServerMachineTest(Site):
         self.assertIn(f"\n    *.example.net.  CNAME  {NAME}.\n    example.net.  A  {PUBLIC}\n",
                       printed)
         second = self.machine("second")
-        request = second.start("serve", "--public", "unknown.example.org:21000", "--join",
-                               self.server.operate("invite"), "--domain", "example.net",
-                               "--edge-listen", 21443, "--store", second.data / "store",
-                               until=r"cluster admit '(\S+)'")[1]
+        request = second.ask_to_join("unknown.example.org:21000", self.server.operate("invite"),
+                                     "--domain", "example.net", "--edge-listen", 21443)
         self.server.operate("cluster", "admit", request)
         printed = second.said(r"(?s)Hearth serves.*https on")[0]
         self.assertNotIn("127.0.1.1", printed)
@@ -127,21 +122,15 @@ class ServerMachineTest(Site):
                 code=USAGE))
 
     def test_it_starts_on_a_full_disk_more_than_once(self):
-        disk = self.work / "disk"
-        subprocess.run(["mount", "--mkdir", "-t", "tmpfs", "-o", "size=64m", "tmpfs", disk],
-                       check=True)
-        self.addCleanup(subprocess.run, ["umount", "--lazy", disk], check=True)
+        disk = mount_tmpfs(self, self.work / "disk")
         self.server.data = disk / "server"
         self.serve("--public", "localhost", "--domain", f"{DOMAIN}:21443")
         for account in ("ann", "ben"):
             self.server.stop()
-            with open(disk / "filler", "ab", buffering=0) as filler, contextlib.suppress(OSError):
-                while True:
-                    filler.write(bytes(1 << 16))
+            fill(disk)
             self.serve()
-            self.machine(account).run("account", "create", account, "--recovery-key-file", "key",
-                                      "--join", self.server.operate("invite"))
-        checked = self.server.attempt("cluster", "check", "--json", "--data", self.server.data)
+            self.machine(account).sign_up("--join", self.server.operate("invite"))
+        checked = self.server.check("--json")
         self.assertEqual(checked.returncode, DEGRADED)
         self.assertIn("almost full", json.loads(checked.stdout)["findings"][-1])
         (disk / "filler").unlink()
@@ -149,18 +138,14 @@ class ServerMachineTest(Site):
         self.assertEqual((self.server.data / "reserve").stat().st_size, 8 << 20)
 
     def test_it_reports_a_store_that_runs_out_of_inodes(self):
-        disk = self.work / "disk"
-        subprocess.run(["mount", "--mkdir", "-t", "tmpfs", "-o", "nr_inodes=400", "tmpfs", disk],
-                       check=True)
-        self.addCleanup(subprocess.run, ["umount", "--lazy", disk], check=True)
+        disk = mount_tmpfs(self, self.work / "disk", "nr_inodes=400")
         for number in range(360):
             (disk / f"filler{number}").touch()
         self.serve("--public", "localhost", "--store", disk)
-        admin = (self.server.data / "super-peer/admin").read_text()
 
         def check_is(value):
-            with urllib.request.urlopen(f"http://{admin}/metrics", timeout=PATIENCE) as answer:
-                return b'hearth_health_check_ok{check="disk"} %d' % value in answer.read()
+            metrics = admin(self.server.data / "super-peer", "/metrics")[1]
+            return f'hearth_health_check_ok{{check="disk"}} {value}' in metrics
 
         wait_for("the check to fail", lambda: check_is(0))
         for command in (("cluster", "check"), ("doctor",)):
@@ -172,7 +157,4 @@ class ServerMachineTest(Site):
 
 
 if __name__ == "__main__":
-    if "HEARTH_OWN_MOUNTS" not in os.environ and os.geteuid() == 0:
-        os.environ["HEARTH_OWN_MOUNTS"] = "1"
-        os.execvp("unshare", ["unshare", "--mount", "--net", sys.executable, *sys.argv])
-    unittest.main(verbosity=2)
+    run_in_namespaces("--net")

@@ -10,25 +10,32 @@ import signal
 import socket
 import stat
 import subprocess
-import tempfile
 import threading
 import unittest
 
 from cluster import ANY_REGIONS, FILMS, PROGRAM, Cluster, alive, free_port, timed, wait_for
+from harness import Site
 from suite import PATIENCE
 
 
-def up(*arguments):
-    return subprocess.run([PROGRAM, "up", *arguments], capture_output=True,
-                          timeout=PATIENCE, check=False, text=True)
+class ProgramCase(Site):
+    """Its commands run as a user with empty folders."""
 
-
-class ReadyFileTest(unittest.TestCase):
     def setUp(self):
-        self.cluster = Cluster([FILMS])
+        self.run_program = self.machine("user").attempt
 
-    def tearDown(self):
-        self.cluster.close()
+    def up(self, *arguments):
+        return self.run_program("up", "--media", FILMS, *arguments)
+
+    def new_cluster(self, **options):
+        cluster = Cluster([FILMS], **options)
+        self.addCleanup(cluster.close)
+        return cluster
+
+
+class ReadyFileTest(ProgramCase):
+    def setUp(self):
+        self.cluster = self.new_cluster()
 
     def test_it_says_who_serves_where(self):
         self.cluster.ready_file.write_text("of a life before")
@@ -112,13 +119,7 @@ class ReadyFileTest(unittest.TestCase):
                          [p["listen"] for p in before["processes"]])
 
 
-class RefusalTest(unittest.TestCase):
-    def setUp(self):
-        self.work = pathlib.Path(tempfile.mkdtemp(prefix="hearth-system-"))
-
-    def tearDown(self):
-        shutil.rmtree(self.work, ignore_errors=True)
-
+class RefusalTest(ProgramCase):
     def expect(self, done, code, *words):
         self.assertEqual(done.returncode, code, done.stderr)
         lines = [line for line in done.stderr.splitlines() if line.startswith("hearth: ")]
@@ -128,10 +129,11 @@ class RefusalTest(unittest.TestCase):
 
     def test_no_such_media(self):
         missing = self.work / "missing"
-        self.expect(up("--media", missing, "--data", self.work / "data"), 2, missing)
-        self.expect(up("--media", FILMS, "--regions", "EU"), 2, "EU")
-        self.expect(up("--media", FILMS, "--wrong"), 2, "--wrong", "--help")
-        self.assertEqual(up("--wrong").stderr.count("\n"), 1)
+        self.expect(self.run_program("up", "--media", missing, "--data", self.work / "data"), 2,
+                    missing)
+        self.expect(self.up("--regions", "EU"), 2, "EU")
+        self.expect(self.up("--wrong"), 2, "--wrong", "--help")
+        self.assertEqual(self.run_program("up", "--wrong").stderr.count("\n"), 1)
 
     def demo_with_programs(self, **targets):
         for name, target in targets.items():
@@ -151,39 +153,32 @@ class RefusalTest(unittest.TestCase):
     def test_a_port_in_use(self):
         with socket.create_server(("127.0.0.1", 0)) as taken:
             address = f"127.0.0.1:{taken.getsockname()[1]}"
-            self.expect(up("--media", FILMS, "--data", self.work / "data", "--http", address), 4,
-                        address)
+            self.expect(self.up("--data", self.work / "data", "--http", address), 4, address)
 
     def test_what_cannot_be_bound_or_written(self):
         for address in ("203.0.113.1:24601", "no-such-host.invalid:24601"):
-            self.expect(up("--media", FILMS, "--data", self.work / "data", "--http", address), 2,
-                        address)
+            self.expect(self.up("--data", self.work / "data", "--http", address), 2, address)
         for ready_file in (self.work / "missing" / "x", self.work):
-            self.expect(up("--media", FILMS, "--data", self.work / "data", "--ready-file",
-                           ready_file), 2, ready_file)
+            self.expect(self.up("--data", self.work / "data", "--ready-file", ready_file), 2,
+                        ready_file)
         self.assertFalse((self.work / "data" / "home").exists())
 
     def test_a_data_folder_in_use_of_another_role_or_of_a_newer_version(self):
-        cluster = Cluster([FILMS], data=self.work / "data").start()
-        try:
-            self.expect(up("--media", FILMS, "--data", cluster.data, "--http",
-                           f"127.0.0.1:{free_port()}"), 4, cluster.data)
-            self.assertTrue(cluster.home()["online"])
-        finally:
-            cluster.close()
+        cluster = self.new_cluster(data=self.work / "data").start()
+        other_port = ("--http", f"127.0.0.1:{free_port()}")
+        self.expect(self.up("--data", cluster.data, *other_port), 4, cluster.data)
+        self.assertTrue(cluster.home()["online"])
+        cluster.close()
         home = self.work / "data" / "home"
-        wait_for("the home to go", lambda: up("--media", FILMS, "--data", home).returncode == 4,
-                 pause=0.3)
-        self.expect(up("--media", FILMS, "--data", home), 4, home)
+        wait_for("the home to go", lambda: self.up("--data", home).returncode == 4, pause=0.3)
+        self.expect(self.up("--data", home), 4, home)
         (home / "role").write_text('role = "home"\nformat = 99\n')
-        self.expect(up("--media", FILMS, "--data", self.work / "data", "--http",
-                       f"127.0.0.1:{free_port()}"), 1, home, "newer version")
+        self.expect(self.up("--data", cluster.data, *other_port), 1, home, "newer version")
 
     def test_a_data_folder_that_cannot_be_written(self):
         (self.work / "file").write_text("not a folder")
-        self.expect(up("--media", FILMS, "--data", self.work / "file" / "data"), 1,
-                    self.work / "file")
-        self.expect(up("--media", FILMS, "--data", "/proc/hearth"), 1, "/proc/hearth")
+        self.expect(self.up("--data", self.work / "file" / "data"), 1, self.work / "file")
+        self.expect(self.up("--data", "/proc/hearth"), 1, "/proc/hearth")
 
     def test_no_space(self):
         small = self.work / "small"
@@ -193,46 +188,38 @@ class RefusalTest(unittest.TestCase):
         if mounted.returncode != 0:
             self.skipTest("may not mount")
         try:
-            self.expect(up("--media", FILMS, "--data", small / "data"), 1, small)
+            self.expect(self.up("--data", small / "data"), 1, small)
             subprocess.run(["mount", "-o", "remount,ro", small], check=True)
-            self.expect(up("--media", FILMS, "--data", small / "other"), 1, small)
+            self.expect(self.up("--data", small / "other"), 1, small)
         finally:
             subprocess.run(["umount", small], check=True)
 
-
     def test_what_is_running_keeps_its_ready_file(self):
-        cluster = Cluster([FILMS], data=self.work / "data", regions="eu").start()
-        try:
-            self.expect(up("--media", FILMS, "--data", cluster.data, "--http",
-                           f"127.0.0.1:{free_port()}", "--ready-file", cluster.ready_file), 4)
-            self.expect(up("--media", FILMS, "--data", self.work / "other", "--http",
-                           f"127.0.0.1:{cluster.port}", "--ready-file", cluster.ready_file), 4)
-            self.assertEqual(cluster.ready["status"], "ready")
-        finally:
-            cluster.close()
+        cluster = self.new_cluster(data=self.work / "data", regions="eu").start()
+        for data, port in ((cluster.data, free_port()), (self.work / "other", cluster.port)):
+            self.expect(self.up("--data", data, "--http", f"127.0.0.1:{port}", "--ready-file",
+                                cluster.ready_file), 4)
+        self.assertEqual(cluster.ready["status"], "ready")
 
     def test_what_cannot_be_named_or_reached(self):
-        self.expect(up("--media", FILMS, "--data", b"/tmp/hearth-\xff"), 2, "UTF-8")
+        self.expect(self.up("--data", os.fsdecode(b"/tmp/hearth-\xff")), 2, "UTF-8")
         for host in ("0.0.0.0", "[::]", "0"):
-            self.expect(up("--media", FILMS, "--data", self.work, "--http", f"{host}:0"), 2, host)
+            self.expect(self.up("--data", self.work, "--http", f"{host}:0"), 2, host)
 
 
-class PortTest(unittest.TestCase):
+class PortTest(ProgramCase):
     def test_any_port_is_chosen_once(self):
-        cluster = Cluster([FILMS], regions="eu")
+        cluster = self.new_cluster(regions="eu")
         cluster.port = 0
-        try:
-            gateway = cluster.start().ready["gateway"]
-            cluster.port = int(gateway.rsplit(":", 1)[1])
-            self.assertTrue(cluster.home()["online"])
-            cluster.stop()
-            cluster.port = 0
-            self.assertEqual(cluster.start().ready["gateway"], gateway)
-        finally:
-            cluster.close()
+        gateway = cluster.start().ready["gateway"]
+        cluster.port = int(gateway.rsplit(":", 1)[1])
+        self.assertTrue(cluster.home()["online"])
+        cluster.stop()
+        cluster.port = 0
+        self.assertEqual(cluster.start().ready["gateway"], gateway)
 
 
-class BrokenOutputTest(unittest.TestCase):
+class BrokenOutputTest(ProgramCase):
     def test_lost_output_is_a_failure(self):
         with open("/dev/full", "wb") as full:
             for command in (["version"], ["--help"], ["config", "show", "home"]):
@@ -243,17 +230,14 @@ class BrokenOutputTest(unittest.TestCase):
                 self.assertTrue(done.stderr.startswith("hearth: "))
 
     def test_a_cluster_outlives_its_terminal(self):
-        cluster = Cluster([FILMS], regions="eu")
+        cluster = self.new_cluster(regions="eu")
         cluster.log_file = pathlib.Path("/dev/full")
-        try:
-            cluster.start()
-            old = cluster.one("super-peer", "eu")["pid"]
-            os.kill(old, signal.SIGKILL)
-            wait_for("a new pid", lambda: cluster.one("super-peer", "eu")["pid"] != old)
-            with timed("up.stop_s", 5):
-                cluster.stop()
-        finally:
-            cluster.close()
+        cluster.start()
+        old = cluster.one("super-peer", "eu")["pid"]
+        os.kill(old, signal.SIGKILL)
+        wait_for("a new pid", lambda: cluster.one("super-peer", "eu")["pid"] != old)
+        with timed("up.stop_s", 5):
+            cluster.stop()
 
 
 class StrangeServer(http.server.BaseHTTPRequestHandler):
@@ -271,34 +255,28 @@ class StrangeServer(http.server.BaseHTTPRequestHandler):
         pass
 
 
-class StrangeServerTest(unittest.TestCase):
+class StrangeServerTest(ProgramCase):
     def test_no_answer_breaks_a_command(self):
         server = http.server.ThreadingHTTPServer(("127.0.0.1", 0), StrangeServer)
         threading.Thread(target=server.serve_forever, daemon=True).start()
+        self.addCleanup(server.server_close)
+        self.addCleanup(server.shutdown)
         to = f"http://127.0.0.1:{server.server_address[1]}"
         commands = (["homes"], ["library", "ls"], ["library", "search", "x"],
                     ["library", "show", "x"], ["get", "x", "-o", "-"], ["library", "rescan"])
-        try:
-            for StrangeServer.body in (
-                    b"null", b"7", b"[]", b'"x"', b"{}", b'{"homes":7}', b'{"homes":[7,null,"x"]}',
-                    b'{"homes":[{"id":7,"name":[],"online":"yes","scan":3}],"items":{"a":1}}',
-                    b'{"homes":[{"id":"x","online":true}],"items":[1,"x",{"id":{},"kind":2}],'
-                    b'"next":7,"run":0,"added":"x","problems":[3,{"path":1}],"mediaUrl":{}}'):
-                for command in commands:
-                    done = subprocess.run([PROGRAM, *command, "--to", to], capture_output=True,
-                                          timeout=PATIENCE, check=False)
-                    self.assertLess(done.returncode, 128, (command, StrangeServer.body))
-                    self.assertGreaterEqual(done.returncode, 0, (command, StrangeServer.body))
-        finally:
-            server.shutdown()
-            server.server_close()
+        for StrangeServer.body in (
+                b"null", b"7", b"[]", b'"x"', b"{}", b'{"homes":7}', b'{"homes":[7,null,"x"]}',
+                b'{"homes":[{"id":7,"name":[],"online":"yes","scan":3}],"items":{"a":1}}',
+                b'{"homes":[{"id":"x","online":true}],"items":[1,"x",{"id":{},"kind":2}],'
+                b'"next":7,"run":0,"added":"x","problems":[3,{"path":1}],"mediaUrl":{}}'):
+            for command in commands:
+                done = subprocess.run([PROGRAM, *command, "--to", to], capture_output=True,
+                                      timeout=PATIENCE, check=False)
+                self.assertLess(done.returncode, 128, (command, StrangeServer.body))
+                self.assertGreaterEqual(done.returncode, 0, (command, StrangeServer.body))
 
 
-class CommandTest(unittest.TestCase):
-    def run_program(self, *arguments):
-        return subprocess.run([PROGRAM, *map(str, arguments)], capture_output=True,
-                              timeout=PATIENCE, check=False, text=True)
-
+class CommandTest(ProgramCase):
     def test_help_groups_the_commands_by_use(self):
         groups = {heading: re.findall(r"(?m)^  (\S+)", lines) for heading, lines in re.findall(
             r"(?m)^(.*commands):\n((?: .*\n)+)", self.run_program("--help").stdout)}
@@ -306,16 +284,7 @@ class CommandTest(unittest.TestCase):
                          [("Home commands", "start"), ("Cluster commands", "serve"),
                           ("Drill commands", "drill")])
 
-    def test_help_is_everywhere(self):
-        for command in ([], ["up"], ["home"], ["super-peer"], ["directory"], ["gateway"],
-                        ["version"], ["homes"], ["library", "ls"], ["get"], ["node", "init"],
-                        ["node", "show"], ["node", "status"], ["node", "drain"],
-                        ["node", "undrain"], ["cluster", "init"],
-                        ["cluster", "sign"], ["cluster", "nodes"], ["cluster", "quota"],
-                        ["config", "check"], ["config", "show"]):
-            done = self.run_program(*command, "--help")
-            self.assertEqual(done.returncode, 0, command)
-            self.assertIn("--help", done.stdout)
+    def test_an_unknown_command_is_refused(self):
         for command in ["dance"], ["library", "dance"]:
             done = self.run_program(*command)
             self.assertEqual(done.returncode, 2)
@@ -326,28 +295,28 @@ class CommandTest(unittest.TestCase):
         self.assertIn("version", json.loads(self.run_program("version", "--json").stdout))
 
     def test_node_init_and_status(self):
-        with tempfile.TemporaryDirectory() as folder:
-            made = self.run_program("node", "init", "home", "--data", f"{folder}/n", "--json")
-            self.assertEqual(made.returncode, 0, made.stderr)
-            shown = self.run_program("node", "status", "--data", f"{folder}/n", "--json")
-            status = json.loads(shown.stdout)
-            self.assertEqual(status["id"], json.loads(made.stdout)["id"])
-            self.assertFalse(status["running"])
-            again = self.run_program("node", "init", "home", "--data", f"{folder}/n")
-            self.assertEqual(again.returncode, 4)
-            other = self.run_program("home", "--media", FILMS, "--data", folder + "/missing/x")
-            self.assertNotEqual(other.returncode, 0)
+        folder = str(self.work)
+        made = self.run_program("node", "init", "home", "--data", f"{folder}/n", "--json")
+        self.assertEqual(made.returncode, 0, made.stderr)
+        shown = self.run_program("node", "status", "--data", f"{folder}/n", "--json")
+        status = json.loads(shown.stdout)
+        self.assertEqual(status["id"], json.loads(made.stdout)["id"])
+        self.assertFalse(status["running"])
+        again = self.run_program("node", "init", "home", "--data", f"{folder}/n")
+        self.assertEqual(again.returncode, 4)
+        other = self.run_program("home", "--media", FILMS, "--data", folder + "/missing/x")
+        self.assertNotEqual(other.returncode, 0)
 
     def test_a_home_whose_log_was_moved_aside_begins_anew_with_its_keys(self):
-        with tempfile.TemporaryDirectory() as folder:
-            for role, code in (("home", 0), ("super-peer", 4)):
-                init = ["node", "init", role, "--data", f"{folder}/{role}"]
-                made = self.run_program(*init)
-                os.rename(f"{folder}/{role}/log", f"{folder}/{role}/log.damaged")
-                again = self.run_program(*init)
-                self.assertEqual(again.returncode, code, again.stderr)
-                self.assertEqual(again.stdout, made.stdout if code == 0 else "")
-                self.assertEqual(os.path.exists(f"{folder}/{role}/log"), code == 0)
+        folder = str(self.work)
+        for role, code in (("home", 0), ("super-peer", 4)):
+            init = ["node", "init", role, "--data", f"{folder}/{role}"]
+            made = self.run_program(*init)
+            os.rename(f"{folder}/{role}/log", f"{folder}/{role}/log.damaged")
+            again = self.run_program(*init)
+            self.assertEqual(again.returncode, code, again.stderr)
+            self.assertEqual(again.stdout, made.stdout if code == 0 else "")
+            self.assertEqual(os.path.exists(f"{folder}/{role}/log"), code == 0)
 
     def test_no_path_breaks_a_command(self):
         endless = "/tmp/" + "x" * 300
@@ -365,16 +334,15 @@ class CommandTest(unittest.TestCase):
                 self.assertEqual(len(done.stderr.splitlines()), 1, (command, done.stderr))
         self.assertEqual(self.run_program("node", "init", "home", "--data", "").returncode, 2)
 
+    def check(self, role, text):
+        (self.work / "role.toml").write_bytes(text)
+        return self.run_program("config", "check", role, "--file", self.work / "role.toml")
+
     def test_settings_are_checked_before_anything_is_made(self):
-        def check(role, text):
-            with tempfile.NamedTemporaryFile("wb", suffix=".toml") as file:
-                file.write(text)
-                file.flush()
-                return self.run_program("config", "check", role, "--file", file.name)
         home = b'[home]\nmedia = ["/tmp"]\n'
-        self.assertEqual(check("home", home).returncode, 0)
+        self.assertEqual(self.check("home", home).returncode, 0)
         for direct in (b'"Internet"', b'"LAN"', b"false"):
-            self.assertEqual(check("home", home + b"direct = " + direct).returncode, 0)
+            self.assertEqual(self.check("home", home + b"direct = " + direct).returncode, 0)
         for role, text, key in (("home", home + b'name = "a\\u0007b"\n', "home.name"),
                                 ("home", home + b'name = "a\\u0085b"\n', "home.name"),
                                 ("home", home + b'[log]\nlevel = "loud"\n', "log.level"),
@@ -385,21 +353,17 @@ class CommandTest(unittest.TestCase):
                                 ("home", home + b'direct_port = 65536\n', "home.direct_port"),
                                 ("gateway", b'[gateway]\ndirect = "lan"\n', "gateway.direct"),
                                 ("gateway", b'[gateway]\nhttp = "0.0.0.0:1"\n', "gateway.http")):
-            done = check(role, text)
+            done = self.check(role, text)
             self.assertEqual(done.returncode, 2, (text, done.stderr))
             self.assertIn(key, done.stderr)
-        named = subprocess.run([PROGRAM, "home", "--media", "/tmp", "--name", b"a\xff"],
-                               capture_output=True, timeout=PATIENCE, check=False)
+        named = self.run_program("home", "--media", self.work, "--name", os.fsdecode(b"a\xff"))
         self.assertEqual(named.returncode, 2)
 
     def test_config_names_the_nearest_key(self):
-        with tempfile.NamedTemporaryFile("w", suffix=".toml") as file:
-            file.write('[gateway]\nhtp = "127.0.0.1:1"\n')
-            file.flush()
-            done = self.run_program("config", "check", "gateway", "--file", file.name)
-            self.assertEqual(done.returncode, 2)
-            self.assertIn(f"{file.name}:2", done.stderr)
-            self.assertIn("gateway.http", done.stderr)
+        done = self.check("gateway", b'[gateway]\nhtp = "127.0.0.1:1"\n')
+        self.assertEqual(done.returncode, 2)
+        self.assertIn(f"{self.work}/role.toml:2", done.stderr)
+        self.assertIn("gateway.http", done.stderr)
         shown = self.run_program("config", "show", "super-peer", "--origin", "--json")
         self.assertEqual(json.loads(shown.stdout)["super-peer.listen"]["origin"], "default")
 
