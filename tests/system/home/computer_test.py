@@ -163,6 +163,7 @@ class ComputerTest(PlainHomeTest):
             os.mkdir(folder)
         own_bus = {"DBUS_SYSTEM_BUS_ADDRESS": "unix:path=/run/dbus/system_bus_socket"}
         self.enterContext(unittest.mock.patch.dict(os.environ, own_bus))
+        self.pc.environment |= own_bus
         for rule in rules:
             shutil.copy(rule, "/etc/polkit-1/rules.d")
         for name, *command in (("DBus", "dbus-daemon", "--system", "--nofork"),
