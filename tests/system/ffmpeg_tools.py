@@ -69,6 +69,11 @@ def probe(data):
     return found
 
 
+def streams_of(data):
+    command = ["ffprobe", "-v", "error", "-of", "json", "-show_streams", "-"]
+    return json.loads(output_of(command, data))["streams"]
+
+
 def decode(data, output_options, input_options=""):
     return output_of(["ffmpeg", "-v", "error", *input_options.split(), "-i", "-",
                       *output_options.split(), "-"], data)

@@ -1,15 +1,12 @@
 """What needs no login is served only in networks that the owner has approved."""
 
-import json
-import pathlib
 import random
 import shutil
 import socket
-import tempfile
 import unittest
 
 from cluster import wait_for
-from harness import LINK, Browser
+from harness import LINK
 from outputs import upnp
 from outputs.dlna_site import write_track
 from outputs.friends_lan import LAPTOP, TV, LanTest, ip, lan_phone
@@ -25,9 +22,8 @@ class NetworksTest(LanTest):
     """Every place has the same subnet, and differs only in its router's MAC address."""
 
     def setUp(self):
-        self.folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
-        write_track(self.folder / "Music/One.mp3", TIT2="One")
-        self.pc = self.machine("pc")
+        self.pc = self.home("pc")
+        write_track(self.pc.folder / "Music/One.mp3", TIT2="One")
         self.travel(HOME)
 
     def travel(self, router, address=LAPTOP):
@@ -41,9 +37,7 @@ class NetworksTest(LanTest):
                f"route add default via {ROUTER}")
 
     def start(self, *flags):
-        self.pc.stop()
-        self.page = Browser(self.pc.start("home", "--media", self.folder / "Music", "--admin",
-                                          "127.0.0.1:0", *flags, until=LINK)[1])
+        self.page = self.pc.up("--media", self.pc.folder / "Music", *flags).page
 
     def serves(self):
         try:
@@ -84,7 +78,7 @@ class NetworksTest(LanTest):
     def test_the_owners_phone_plays_behind_a_new_router_and_approves_it(self):
         self.start(*FLAGS)
         phone = lan_phone()
-        phone.sign_in(json.loads(self.pc.run("login", "invite", "--lan", "--json"))["url"])
+        phone.sign_in(self.pc.ask("login", "invite", "--lan")["url"])
         self.travel(CAFE)
         self.expect_silence()
         wait_for("the wifi address", lambda: self.page.get("lan").get("newNetwork"))
@@ -152,8 +146,7 @@ class NetworksTest(LanTest):
                         self.assertFalse(self.serves())
 
     def test_a_gateway_follows_the_same_rule(self):
-        server, laptop = self.machine("server"), self.machine("laptop")
-        invitation = server.start("serve", "--public", "localhost:21000", until=r"hearth://\S+")[0]
+        laptop, invitation = self.machine("laptop"), self.serve()
         laptop.start("gateway", "--join", invitation, "--account", "ann", "--dlna", "auto",
                      "--admin", "127.0.0.1:0", until=LINK)
         wait_for("DLNA", self.serves)

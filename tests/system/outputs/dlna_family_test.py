@@ -2,16 +2,13 @@
 
 import http.client
 import json
-import pathlib
 import subprocess
-import tempfile
 import unittest
-import urllib.parse
 
 from cluster import PROGRAM, Cluster, padded_film, wait_for
 from harness import Home
 from outputs import upnp
-from outputs.dlna_site import FILES, scanned_server, titles, write_track
+from outputs.dlna_site import FILES, DlnaTest, open_stream, scanned_server, titles, write_track
 from suite import PATIENCE
 
 
@@ -19,7 +16,6 @@ class FamilyTests:
     """A subclass gives `environment`, in which commands reach the server of DLNA."""
 
     def fill(self):
-        self.work = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
         write_track(self.work / "Media/Kids/Rhyme.mp3", TIT2="Rhyme")
         write_track(self.work / "Media/Private/Diary.mp3", TIT2="Diary")
         padded_film(self.work / "Media/Private/Big.mp4", 40)
@@ -86,11 +82,10 @@ class FamilyTests:
         self.assertRaises(upnp.Fault, self.tv.browse, ours)
 
 
-@unittest.skipUnless(upnp.has_own_network(), "SSDP needs a network namespace of its own")
-class HomeTest(FamilyTests, unittest.TestCase):
+class HomeTest(FamilyTests, DlnaTest):
     def setUp(self):
         self.fill()
-        self.home = self.enterContext(Home.standalone(self.work, "--dlna", "lo"))
+        self.home = self.enterContext(Home.standalone(self.work, "--dlna", "lo")).settle()
         self.environment = self.home.environment
         self.prepare()
 
@@ -107,21 +102,16 @@ class HomeTest(FamilyTests, unittest.TestCase):
         self.assertEqual(self.files(), [])
 
     def test_a_narrower_choice_cuts_streams_and_lasts(self):
-        url = urllib.parse.urlsplit(self.tv.item("Colours in Motion").url)
-        connection = http.client.HTTPConnection(url.netloc, timeout=PATIENCE)
-        self.addCleanup(connection.close)
-        connection.request("GET", url.path)
-        stream = connection.getresponse()
+        stream = self.enterContext(open_stream(self.tv.item("Colours in Motion").url))
         self.hearth("dlna", "on", "--folder", "Kids")
         self.assertRaises((http.client.IncompleteRead, ConnectionResetError), stream.read)
-        self.home.__exit__()
+        self.home.stop_cleanly()
         with Home.standalone(self.work):
             self.tv = scanned_server(1)
             self.assertEqual(self.files(), ["Rhyme"])
 
 
-@unittest.skipUnless(upnp.has_own_network(), "SSDP needs a network namespace of its own")
-class GatewayTest(FamilyTests, unittest.TestCase):
+class GatewayTest(FamilyTests, DlnaTest):
     def setUp(self):
         self.fill()
         cluster = Cluster([self.work / "Media"], regions="eu", options=["--dlna", "lo"])

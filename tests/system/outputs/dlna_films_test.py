@@ -1,13 +1,11 @@
 """What TVs, consoles and Kodi get of films when they browse."""
 
-import pathlib
-import tempfile
 import unittest
 
 from ffmpeg_tools import decode, make, pitch_of, probe, samples_of, tone
 from harness import Home
 from outputs import upnp
-from outputs.dlna_site import scanned_server, titles
+from outputs.dlna_site import DlnaTest, scanned_server, titles
 from outputs.tv_site import ENGLISH_HZ, FILES, make_library
 
 KODI_FILTER = ("res,upnp:lastPlaybackPosition,upnp:playbackCount,upnp:episodeNumber,"
@@ -40,16 +38,12 @@ def lg(model):
             "DLNADeviceName.lge.com": f"%5bLG%5d%20webOS%20TV%20{model}"}
 
 
-@unittest.skipUnless(upnp.has_own_network(), "SSDP needs a network namespace of its own")
-class Films(unittest.TestCase):
+class Films(DlnaTest):
     @classmethod
     def setUpClass(cls):
-        work = pathlib.Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
-        make_library(work / "Media")
-        (work / "own.toml").write_text(OWN_PROFILES)
-        cls.enterClassContext(
-            Home.standalone(work, "--dlna", "lo", "--dlna-profiles", work / "own.toml"))
-        cls.server = scanned_server(FILES)
+        make_library(cls.work / "Media")
+        (cls.work / "own.toml").write_text(OWN_PROFILES)
+        cls.start_home(FILES, "--dlna-profiles", cls.work / "own.toml")
 
     def device(self, headers):
         return upnp.Server(self.server.location, headers)
@@ -146,26 +140,22 @@ class Films(unittest.TestCase):
         self.assertEqual((series.text("episodeCount"), series.text("playbackCount")), ("2", "1"))
         self.assertEqual(after("<upnp:playCount>0</upnp:playCount>"), (None, "0"))
         self.assertEqual(after("<upnp:playCount>1</upnp:playCount>"), (None, "1"))
-        with self.assertRaises(upnp.Fault) as raised:
-            after("<dc:title>Other</dc:title>")
-        self.assertEqual(raised.exception.code, 705)
+        self.assert_fault(705, after, "<dc:title>Other</dc:title>")
 
 
-@unittest.skipUnless(upnp.has_own_network(), "SSDP needs a network namespace of its own")
-class OneFilm(unittest.TestCase):
+class OneFilm(DlnaTest):
     def test_a_tv_gets_its_version_all_parts_and_the_sound_file(self):
-        work = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
         quick = "-preset ultrafast -pix_fmt yuv420p"
         for name, size, pitch, options in (
                 ("Up (2009) - DVD.mkv", "160x90", 400, f"{quick} -c:a dts -strict -2"),
                 ("Up (2009) - HD.mkv", "320x180", 400, "-c:v ffv1 -c:a aac"),
                 ("Day (2004) cd1.mkv", "64x36", 600, f"{quick} -c:a aac"),
                 ("Day (2004) cd2.mkv", "64x36", 800, f"{quick} -c:a aac")):
-            make(work / "Media" / name,
-                 [f"testsrc=s={size}:r=5:d=2", tone(pitch, 2)], options)
-        make(work / "Media/Up (2009).de.ac3", [tone(1200, 2)])
-        home = self.enterContext(Home.standalone(work, "--dlna", "lo"))
-        assert home.settle().ask("library", "search", "Day")["items"]
+            make(self.work / "Media" / name, [f"testsrc=s={size}:r=5:d=2", tone(pitch, 2)],
+                 options)
+        make(self.work / "Media/Up (2009).de.ac3", [tone(1200, 2)])
+        home = self.enterContext(Home.standalone(self.work, "--dlna", "lo"))
+        assert home.settle().call("GET", "search?q=Day")["items"]
         tv = upnp.Server(scanned_server(2).location, samsung("Living Room"))
         self.assertEqual(titles(tv.browse(tv.find("Films").id)), ["Day", "Up"])
         day = samples_of(tv.request(tv.find("Films", "Day").url).body)

@@ -4,17 +4,20 @@ The requests are written from what minidlna, Gerbera and Universal Media Server 
 devices. They are not captures.
 """
 
+import http.client
 import itertools
-import json
+import os
 import re
-import subprocess
+import signal
 import unittest
 from xml.etree import ElementTree
 
-from harness import Home
+from ffmpeg_tools import streams_of
+from library.films.film_streams import ffmpeg_children, remux
+from library.music.audio_files import write_wave
 from outputs import upnp
-from outputs.dlna_site import TRACKS, DlnaTest, scanned_server, titles
-from suite import PATIENCE, sweep
+from outputs.dlna_site import TRACKS, DlnaTest, open_stream, titles
+from suite import sweep
 
 SONY = 'av=5.0; cn="Sony Corporation"; mn="{}"; mv="1.0";'
 DEVICES = {
@@ -46,26 +49,19 @@ addresses = ["127.0.0.3"]
 """
 
 
-def streams_of(answer):
-    command = ["ffprobe", "-v", "error", "-show_streams", "-of", "json", "-"]
-    return json.loads(subprocess.check_output(command, input=answer.body))["streams"]
-
-
 class Replay(DlnaTest):
     @classmethod
     def setUpClass(cls):
-        super().setUpClass()
-        subprocess.run(["ffmpeg", "-v", "error", "-i", cls.media / "Films/Colours in Motion.mp4",
-                        "-c", "copy", "-map_metadata", "-1", cls.media / "Talk.mkv"], check=True)
+        cls.copy_demo()
+        remux("-c copy -map_metadata -1", cls.media / "Films/Colours in Motion.mp4",
+              cls.media / "Talk.mkv")
         (cls.media / "Talk.srt").write_text("1\n00:00:00,500 --> 00:00:02,000\nGood evening\n")
         profiles = cls.work / "profiles.toml"
         profiles.write_text(OWN_PROFILES, encoding="utf-8-sig", newline="\r\n")
-        cls.enterClassContext(
-            Home.standalone(cls.work, "--dlna", "lo", "--dlna-profiles", profiles))
-        cls.location = scanned_server(cls.demo_files + 1).location
+        cls.start_home(cls.demo_files + 1, "--dlna-profiles", profiles)
 
     def device(self, name, version="1.1"):
-        return upnp.Server(self.location, DEVICES[name], version=version)
+        return upnp.Server(self.server.location, DEVICES[name], version=version)
 
     def test_each_device_browses_and_plays_in_both_http_versions(self):
         dawn = next(self.media.rglob("01 - Dawn.mp3")).read_bytes()
@@ -94,7 +90,7 @@ class Replay(DlnaTest):
         ps3 = self.device("ps3")
         for title, codecs in (("Été", ["mp3"]), ("Talk", ["h264", "aac"])):
             answer = ps3.request(ps3.item(title).url, {"transferMode.dlna.org": "Streaming"})
-            self.assertEqual([each["codec_name"] for each in streams_of(answer)], codecs)
+            self.assertEqual([each["codec_name"] for each in streams_of(answer.body)], codecs)
             self.assertIn("OP=10;DLNA.ORG_CI=1", answer.headers["contentFeatures.dlna.org"])
             self.assertNotIn("Transfer-Encoding", answer.headers)
         self.assertEqual(set(answer.body[::188]), {0x47})
@@ -116,7 +112,7 @@ class Replay(DlnaTest):
             self.assertEqual(amplifier.request(offered["url"], headers, "HEAD").status, status)
 
     def test_an_address_selects_a_profile(self):
-        device = upnp.Server(self.location, DEVICES["kodi"], source="127.0.0.3")
+        device = upnp.Server(self.server.location, DEVICES["kodi"], source="127.0.0.3")
         self.assertEqual(device.item("Été").resources[0]["mime"], "audio/mpeg")
 
     def test_xbox_uses_the_registrar_and_fixed_ids(self):
@@ -172,7 +168,7 @@ class Replay(DlnaTest):
         self.assertIn("DLNA.ORG_PN=AVC_TS_", bravia.item("Talk").resources[0]["protocolInfo"])
         cover = bravia.item("Dawn").resources[1]
         self.assertIn("JPEG_TN", cover["protocolInfo"])
-        self.assertEqual(streams_of(bravia.request(cover["url"]))[0]["width"], 160)
+        self.assertEqual(streams_of(bravia.request(cover["url"]).body)[0]["width"], 160)
 
     def test_frontier_silicon_gets_mp3_and_dates_without_a_time(self):
         radio = self.device("frontier-silicon", "1.0")
@@ -190,7 +186,7 @@ class Replay(DlnaTest):
             self.assertEqual([each["mime"] for each in track.resources], ["audio/flac"])
             subtitle = player.request(player.item("Talk").resources[-1]["url"])
             self.assertIn(b"Good evening", subtitle.body)
-            cover, = streams_of(player.request(track.text("albumArtURI")))
+            cover, = streams_of(player.request(track.text("albumArtURI")).body)
             self.assertGreater(cover["width"], 160)
 
     def test_any_device_gets_the_extensions_that_its_filter_names(self):
@@ -205,8 +201,45 @@ class Replay(DlnaTest):
                          ["audio/flac", "audio/mpeg"])
 
 
+class Transfers(DlnaTest):
+    """Conflicting seek headers, and a transcode that breaks off."""
+
+    @classmethod
+    def setUpClass(cls):
+        cls.copy_demo()
+        for name, seconds in (("Brief", 1), ("Lengthy", 1200)):
+            write_wave(cls.media / f"{name}.wav", (1, 1, 8000), bytes(8000 * seconds))
+        # The home inherits this, so it never learns the exit status of a child.
+        before = signal.signal(signal.SIGCHLD, signal.SIG_IGN)
+        try:
+            cls.start_home(cls.demo_files + 2)
+        finally:
+            signal.signal(signal.SIGCHLD, before)
+        cls.console = upnp.Server(cls.server.location, {"User-Agent": "PLAYSTATION 3"})
+
+    def test_a_byte_range_takes_precedence_in_a_file_and_a_time_range_in_a_transcode(self):
+        url = self.console.item("Dawn").url
+        whole = upnp.request(url).body
+        for other in ({"TimeSeekRange.dlna.org": "npt=0-"}, {"PlaySpeed.dlna.org": "speed=2"}):
+            self.assertEqual(self.console.request(url, other).status, 406)
+            status, _, body = self.console.request(url, {"Range": "bytes=100-", **other})
+            self.assertEqual((status, body), (206, whole[100:]))
+        url = self.console.item("Brief").url
+        half = self.console.request(url, {"Range": "bytes=0-",
+                                          "TimeSeekRange.dlna.org": "npt=0.5-"})
+        self.assertAlmostEqual(len(half.body) / len(upnp.request(url).body), 0.5, delta=0.1)
+
+    def test_a_killed_transcode_does_not_look_complete(self):
+        stream = self.enterContext(open_stream(self.console.item("Lengthy").url))
+        self.assertEqual(stream.status, 200)
+        (job,) = ffmpeg_children(self.home.process.pid)
+        os.kill(job, signal.SIGKILL)
+        self.assertRaises((ConnectionResetError, http.client.IncompleteRead), stream.read)
+
+
 class BadProfiles(DlnaTest):
     def test_errors_name_the_file_and_line(self):
+        (self.work / "Media").mkdir()
         file = self.work / "bad.toml"
         for line, message in (('mach = "x"', "did you mean 'match'"), ("match = [1]", "strings"),
                               ('like = "ps9"', "one of: .*ps3"), ("width_max = -1", "between 0"),
@@ -217,11 +250,8 @@ class BadProfiles(DlnaTest):
                               ("codecs = [{ width_max = 640 }]", "`codec` is required"),
                               ('models = "ue*"', "need each other")):
             file.write_text(f'[[profile]]\nname = "mine"\n{line}\n')
-            home = Home.standalone(self.work, "--dlna", "lo", "--dlna-profiles", file)
-            self.addCleanup(home.stop)
-            home.launch("home", *home.flags)
-            self.assertNotEqual(home.process.wait(PATIENCE), 0)
-            self.assertRegex(home.log(), f"bad.toml:3: .*{message}")
+            self.assertRegex(self.failed_start("--dlna", "lo", "--dlna-profiles", file),
+                             f"bad.toml:3: .*{message}")
 
 
 if __name__ == "__main__":

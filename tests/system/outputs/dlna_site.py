@@ -1,13 +1,16 @@
 """A standalone home with a DLNA server, and files for it."""
 
-import pathlib
+import contextlib
+import http.client
 import shutil
 import struct
-import tempfile
 import unittest
+import urllib.parse
 
 from cluster import MEDIA, wait_for
+from harness import Home, Site
 from outputs import upnp
+from suite import PATIENCE
 
 FILES = 'upnp:class derivedfrom "object.item"'
 TRACKS = 'upnp:class derivedfrom "object.item.audioItem"'
@@ -33,21 +36,45 @@ def write_flat_folder(folder, count):
 
 
 def scanned_server(files, address="127.0.0.1"):
+    """Finds the server, and waits until it lists so many files, also those of other homes."""
     server = upnp.Server(upnp.discover(address))
     wait_for("the scan", lambda: server.search(FILES, RequestedCount=1).total >= files, pause=0.2)
     return server
 
 
+@contextlib.contextmanager
+def open_stream(url):
+    """Gives the answer to a GET, with its body still to be read."""
+    parts = urllib.parse.urlsplit(url)
+    with contextlib.closing(http.client.HTTPConnection(parts.netloc, timeout=PATIENCE)) as device:
+        device.request("GET", parts.path)
+        with device.getresponse() as answer:
+            yield answer
+
+
 @unittest.skipUnless(upnp.has_own_network(), "SSDP needs a network namespace of its own")
-class DlnaTest(unittest.TestCase):
-    """Gives each class a folder `work`, in which `media` is a copy of the demo library."""
+class DlnaTest(Site):
+    """A class calls `copy_demo` or writes its own media, and then `start_home`."""
 
     demo_files = 18
 
     @classmethod
-    def setUpClass(cls):
-        cls.work = pathlib.Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
+    def copy_demo(cls):
         cls.media = shutil.copytree(MEDIA, cls.work / "Media")
+
+    @classmethod
+    def start_home(cls, files, *flags):
+        """Sets `home`, and `server`, which must list at least so many files."""
+        cls.home = cls.enterClassContext(Home.standalone(cls.work, "--dlna", "lo", *flags)).settle()
+        cls.server = scanned_server(files)
+
+    def failed_start(self, *flags):
+        """Returns the log of a home that must refuse its flags."""
+        home = Home.standalone(self.work, *flags)
+        self.addCleanup(home.stop)
+        home.launch("home", *home.flags)
+        self.assertNotEqual(home.process.wait(PATIENCE), 0)
+        return home.log()
 
     def assert_fault(self, code, function, *arguments, **named):
         with self.assertRaises(upnp.Fault) as raised:

@@ -4,7 +4,6 @@ import os
 import random
 import signal
 import socket
-import subprocess
 import threading
 import time
 import unittest
@@ -16,6 +15,7 @@ from harness import Home
 from outputs import upnp
 from outputs.dlna_site import (TRACKS, DlnaTest, scanned_server, titles, write_flat_folder,
                                write_track)
+from outputs.friends_lan import ip
 from people import Person, Waiting
 from suite import PATIENCE, sweep
 
@@ -24,6 +24,8 @@ SILENCE_S = 1  # No answer may come for so long, which a slow machine cannot fai
 FIRST_LIGHT = ["Dawn", "Sunrise & Dew", "Noon <live>"]
 ODD_TITLE = 'Odd </dc:title>]]>&amp;"\x01\ufffe\r\nfile:second-line'
 CACHE_LEASE_S = 2
+FOLDERS = 'upnp:class = "object.container.storageFolder"'
+SHELVES = [f"Shelf {number:04}" for number in range(1100)]
 
 
 def urls_in(playlist):
@@ -33,13 +35,11 @@ def urls_in(playlist):
 class Directory(DlnaTest):
     @classmethod
     def setUpClass(cls):
-        super().setUpClass()
+        cls.copy_demo()
         write_flat_folder(cls.media / "Flat", len(FLAT))
         write_track(cls.media / "a/b/c/d/e/f/g/h/odd.mp3", TIT2=ODD_TITLE, TALB="Oddities")
         (cls.media / "Mix.m3u").write_text("Flat/0007.mp3\nFlat/0003.mp3\nFlat/0007.mp3\n")
-        cls.home = cls.enterClassContext(
-            Home.standalone(cls.work, "--dlna", "lo", "--log-level", "debug"))
-        cls.server = scanned_server(cls.demo_files + len(FLAT) + 1)
+        cls.start_home(cls.demo_files + len(FLAT) + 1, "--log-level", "debug")
         cls.flat = cls.server.search('dc:title = "Flat"').objects[0].id
 
     def test_it_conforms(self):
@@ -225,11 +225,41 @@ class Directory(DlnaTest):
                 self.assertEqual(self.server.request(events, {"SID": sid}, method).status, status)
 
 
-def ip(command):
-    subprocess.run(["ip", *command.split()], check=True)
+class ManyFolders(DlnaTest):
+    """A search by class reads no more than its answer, however many folders there are."""
+
+    @classmethod
+    def setUpClass(cls):
+        cls.copy_demo()
+        for shelf in SHELVES:
+            write_track(cls.media / "Stack" / shelf / "a.mp3", TIT2=f"On {shelf}")
+        cls.start_home(cls.demo_files + len(SHELVES))
+        cls.stack = cls.server.find("Folders", "Stack").id
+
+    def test_all_folders_are_found(self):
+        found = self.server.search(FOLDERS)
+        on_disk = [each.name for each in self.media.rglob("*") if each.is_dir()]
+        self.assertCountEqual(titles(found), on_disk)
+
+    def test_a_page_below_a_folder_has_the_objects_that_browsing_gives(self):
+        page = self.server.search(FOLDERS, self.stack, StartingIndex=1000, RequestedCount=3)
+        browsed = self.server.browse(self.stack, StartingIndex=1000, RequestedCount=3)
+        self.assertEqual((page.total, titles(page)), (len(SHELVES), SHELVES[1000:1003]))
+        self.assertEqual(*([(each.id, each.parent) for each in listing.objects]
+                           for listing in (page, browsed)))
+
+    def test_the_tracks_below_a_folder_are_found(self):
+        page = self.server.search(TRACKS, self.stack, SortCriteria="-dc:title", RequestedCount=1)
+        self.assertEqual((page.total, titles(page)), (len(SHELVES), ["On Shelf 1099"]))
+        self.assertEqual(page.objects[0].id,
+                         self.server.find("Folders", "Stack", "Shelf 1099", "On Shelf 1099").id)
 
 
 class Lifecycle(DlnaTest):
+    @classmethod
+    def setUpClass(cls):
+        cls.copy_demo()
+
     def test_it_is_off_until_asked_for(self):
         (self.work / "data/dlna").unlink(missing_ok=True)  # Other tests have asked for it.
         with Home.standalone(self.work):
@@ -258,14 +288,12 @@ class Lifecycle(DlnaTest):
         with Home.standalone(self.work, "--dlna", "auto") as home:
             ip("link add lan type veth peer name wan")
             self.addCleanup(ip, "link delete lan")
-            ip("address add 192.0.2.1/24 dev wan")
-            ip("link set wan up")
-            ip("link set lan up")
+            ip("address add 192.0.2.1/24 dev wan", "link set wan up", "link set lan up")
             for address in ("192.168.7.1", "10.7.0.1"):
-                ip("address flush dev lan")
-                ip(f"address add {address}/24 dev lan")
+                ip("address flush dev lan", f"address add {address}/24 dev lan")
                 if address == "10.7.0.1":  # Only the first network is approved by the flag.
-                    wait_for("the refusal", lambda: home.ask("dlna", "status").get("needsApproval"))
+                    wait_for("the refusal",
+                             lambda: home.page.get("manage/dlna").get("needsApproval"))
                     home.ask("network", "approve")
                 server = scanned_server(self.demo_files, address)
                 url = server.item("Dawn").url
@@ -280,23 +308,26 @@ class Lifecycle(DlnaTest):
             self.assertNotRegex(home.log(), "WARNING|CRITICAL")
 
     def test_an_unknown_interface_is_an_error(self):
-        home = Home.standalone(self.work, "--dlna", "eth9")
-        self.addCleanup(home.stop)
-        home.launch("home", *home.flags)
-        self.assertNotEqual(home.process.wait(PATIENCE), 0)
-        self.assertRegex(home.log(), "'eth9'; use auto or one of: .*lo")
+        self.assertRegex(self.failed_start("--dlna", "eth9"), "'eth9'; use auto or one of: .*lo")
 
 
 class Gateway(DlnaTest):
-    def test_it_conforms_and_does_not_serve_the_cache_of_a_silent_home(self):
+    @classmethod
+    def setUpClass(cls):
+        cls.copy_demo()
+
+    def start_cluster(self):
+        """Returns the cluster and its DLNA server."""
         cluster = Cluster([self.media], regions="eu", options=["--dlna", "lo"])
         self.addCleanup(cluster.close)
-        cluster.start().scanned(self.demo_files)
-        server = scanned_server(self.demo_files)
+        return cluster.start().scanned(self.demo_files), scanned_server(self.demo_files)
+
+    def test_it_conforms_and_does_not_serve_the_cache_of_a_silent_home(self):
+        cluster, server = self.start_cluster()
         upnp.check_conformance(server)
         tracks = server.find("Music", "Tracks").id
         url = server.browse(tracks).objects[0].url
-        home = next(each["pid"] for each in cluster.ready["processes"] if each["role"] == "home")
+        home = cluster.one("home")["pid"]
         os.kill(home, signal.SIGSTOP)
         stopped = time.monotonic()
         try:
@@ -313,10 +344,7 @@ class Gateway(DlnaTest):
         cluster.stop()
 
     def test_a_silent_home_gets_the_same_words_when_the_list_of_homes_is_stale(self):
-        cluster = Cluster([self.media], regions="eu", options=["--dlna", "lo"])
-        self.addCleanup(cluster.close)
-        cluster.start().scanned(self.demo_files)
-        server = scanned_server(self.demo_files)
+        cluster, server = self.start_cluster()
         tracks = server.find("Music", "Tracks").id
         pids = {each["role"]: each["pid"] for each in cluster.ready["processes"]}
         for role in "home", "gateway":

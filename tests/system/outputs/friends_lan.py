@@ -4,14 +4,12 @@ import contextlib
 import ctypes
 import json
 import os
-import pathlib
-import shutil
 import subprocess
-import tempfile
 import unittest
 
 from cluster import PROGRAM
 from harness import Phone, Site
+from harness.site import new_folder
 from suite import PATIENCE
 
 LAPTOP, TV, PHONE = "10.77.0.2", "10.77.0.20", "10.77.0.30"
@@ -55,8 +53,7 @@ class LanTest(Site):
             # The label keeps a renderer on eth0 from taking the phone's address.
             ip(f"addr add {TV}/24 dev eth0", f"addr add {PHONE}/24 dev eth0 label eth0:phone",
                "link set eth0 up", "route add 224.0.0.0/4 dev eth0")
-        cls.work = pathlib.Path(tempfile.mkdtemp(prefix="hearth-lan-"))
-        cls.addClassCleanup(shutil.rmtree, cls.work, ignore_errors=True)
+        cls.work = new_folder(cls)
 
     @classmethod
     @contextlib.contextmanager

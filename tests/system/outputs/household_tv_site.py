@@ -1,27 +1,21 @@
 """A home with the household's own TVs, whose browsers are scripts."""
 
 import contextlib
-import http.client
-import json
-import pathlib
-import subprocess
-import tempfile
 import unittest
-import urllib.parse
 
-from access.streams import PAGE, StreamTest, token_in
-from cluster import free_port, padded_film, wait_for
+from access.streams import StreamTest
+from cluster import padded_film, wait_for
 from ffmpeg_tools import make
-from harness import Home
+from harness import Site
 from outputs import upnp
+from outputs.friends_lan import ip
+from outputs.proxied_home import Address, ProxiedHome
 from outputs.screen_site import Page
 from outputs.tv_site import H264
-from people import holder_flags
-from suite import PATIENCE
 
 LAN_PORT = 24378
+LAN_FLAGS = ("--lan", "127.0.0.1", "--lan-host", "127.0.0.1")
 TAILSCALE_PEER = "100.64.0.9"
-PUBLIC = "https://attic.test"
 
 
 def make_library(media):
@@ -46,72 +40,50 @@ def make_library(media):
     return media
 
 
-class Address:
-    """Requests to the home's LAN address, or through a proxy to its public one."""
-
-    def __init__(self, port, headers=None, source="127.0.0.1"):
-        self.port, self.headers, self.source = port, headers or {}, source
-
-    def send(self, url, headers=None, method="GET", body=None):
-        connection = http.client.HTTPConnection("127.0.0.1", self.port, PATIENCE, (self.source, 0))
-        parts = urllib.parse.urlsplit(url)
-        connection.request(method, f"{parts.path}?{parts.query}", body and json.dumps(body),
-                           {"Connection": "close", **self.headers, **(headers or {})})
-        return connection
-
-    def open(self, *arguments, **more):
-        return self.send(*arguments, **more).getresponse()
-
-    def status(self, *arguments):
-        with self.open(*arguments) as answer:
-            return answer.status
-
-    def json(self, *arguments, **more):
-        with self.open(*arguments, **more) as answer:
-            body = json.loads(answer.read())
-        assert answer.status < 300, body
-        return body
+@contextlib.contextmanager
+def tailscale_peer():
+    """A home in a container sees a peer from Tailscale like this."""
+    ip(f"address add {TAILSCALE_PEER}/32 dev lo scope link")
+    yield
+    ip(f"address delete {TAILSCALE_PEER}/32 dev lo")
 
 
 @unittest.skipUnless(upnp.has_own_network(), "the LAN's port needs a network namespace of its own")
-class HouseholdTvSite(StreamTest):
+class HouseholdTvSite(StreamTest, Site):
     make_media = staticmethod(make_library)
 
     @classmethod
     def setUpClass(cls):
-        cls.work = pathlib.Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
         padded_film(cls.make_media(cls.work / "Media") / "Open/Films/Big (1988).mp4", 64)
-        port = free_port()
-        # A home in a container sees a peer from Tailscale like this.
-        subprocess.run(["ip", "address", "add", TAILSCALE_PEER, "dev", "lo", "scope", "link"],
-                       check=True)
-        cls.flags = ("--lan", "127.0.0.1", "--lan-host", "127.0.0.1", "--public-url", PUBLIC,
-                     "--public-listen", f"127.0.0.1:{port}")
+        cls.enterClassContext(tailscale_peer())
+        cls.home = cls.enterClassContext(ProxiedHome(cls.work, *LAN_FLAGS)).settle()
         cls.lan, cls.vpn = Address(LAN_PORT), Address(LAN_PORT, source=TAILSCALE_PEER)
-        cls.public = Address(port, {"Host": "attic.test", "X-Forwarded-For": "192.0.2.1"})
-        cls.running = cls.enterClassContext(contextlib.ExitStack())
-        cls.restart()
-        assert cls.home.settle().ask("library", "search", "Diary")["items"]
-        cls.home_id = cls.home.ask("homes")["homes"][0]["id"]
+        cls.home_id, cls.public = cls.home.id, cls.home.public
+        cls.api = f"/api/v1/{cls.home.base}"
 
-    @classmethod
-    def restart(cls):
-        cls.running.close()
-        cls.home = cls.running.enter_context(Home.standalone(cls.work, *cls.flags))
+    def restart(self):
+        self.home.stop_cleanly()
+        self.home.up()
 
     def tearDown(self):
         """A home takes fewer TVs than these tests add."""
-        for screen in self.home.ask("screen", "ls")["screens"]:
-            self.home.ask("screen", "end", screen["id"])
+        for screen in self.home.page.get("screens")["screens"]:
+            self.home.page.call("DELETE", f"screens/{screen['id']}", status=None)
 
     def item(self, title):
-        return self.home.ask("library", "search", title)["items"][0]["id"]
+        return self.home.search(title)["id"]
 
-    def sign_in(self, *flags):
-        flags = holder_flags(self.home.ask, flags)
-        wish = {"invitation": token_in(self.home.ask("login", "invite", *flags)["url"])}
-        with self.public.open("/api/v1/session", PAGE, "POST", wish) as answer:
-            return {**PAGE, "Cookie": answer.getheader("set-cookie").split(";")[0]}
+    def sign_in_limited(self, name, folder="Open"):
+        self.home.ask("person", "add", name, "--folder", self.home.media / folder)
+        return self.home.sign_in(name)
+
+    def switch_on(self, tv):
+        """Returns the page that a TV shows when it comes back with its token."""
+        page = self.enterContext(Page(self.lan, tv.token))
+        page.id = tv.id
+        page.start()
+        wait_for("its orders", lambda: page.orders)
+        return page
 
     def add_tv(self, name=""):
         """The TV has the test's name, and so has its person."""

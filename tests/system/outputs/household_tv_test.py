@@ -2,15 +2,12 @@
 
 import gzip
 import json
-import pathlib
-import subprocess
-import tempfile
 import unittest
 
 from access.streams import token_in
-from cluster import PROGRAM, wait_for
+from cluster import wait_for
 from ffmpeg_tools import make
-from harness import run_steps
+from harness import Site, run_steps
 from outputs import upnp
 from outputs.household_tv_site import LAN_PORT, HouseholdTvSite, make_library
 from outputs.limited_orders import LimitedOrderTests
@@ -43,11 +40,11 @@ class HouseholdTvTest(LimitedOrderTests, HouseholdTvSite):
     def test_a_viewer_gets_their_own_history_within_both_sets_of_folders(self):
         page, diary = self.add_tv(), self.item("Diary")
         self.home.ask("person", "add", "Vera", "--folder", "Open/Films", "--folder", "Private")
-        vera = self.sign_in("--person", "Vera")
+        vera = self.home.sign_in("Vera")
         for item in (diary, self.item("Anchor")):
-            self.public.json(f"/api/v1/homes/{self.home_id}/items/{item}/position", vera, "PUT",
+            self.public.json(f"{self.api}/items/{item}/position", vera, "PUT",
                              {"positionMs": 40_000})
-        as_vera, as_owner = self.allow(page, vera, "Vera"), self.allow(page, self.sign_in())
+        as_vera, as_owner = self.allow(page, vera, "Vera"), self.allow(page, self.home.sign_in())
         self.assertEqual(self.titles(page, f"view=resume&{as_vera}"), ["Anchor"])
         self.assertEqual(self.titles(page, "view=resume"), [])
         self.assertEqual(self.titles(page, f"view=series&{as_vera}"), [])
@@ -58,14 +55,13 @@ class HouseholdTvTest(LimitedOrderTests, HouseholdTvSite):
                 self.assertEqual(self.lan.status(f"{page.path}{path}?{viewer}"), 404, path)
             self.assertEqual(
                 self.lan.status(f"{page.path}play?{viewer}", {}, "POST", {"item": diary}), 404)
-        begun = self.public.json(f"/api/v1/homes/{self.home_id}/views/resume", vera)["items"]
+        begun = self.public.json(f"{self.api}/views/resume", vera)["items"]
         self.assertEqual([film["title"] for film in begun], ["Anchor", "Diary"])
 
     def test_a_tv_lists_and_undoes_only_what_was_done_on_it(self):
         page, other = self.add_tv(), self.add_tv("Bedroom")
-        self.home.ask("person", "add", "Ida", "--folder", "Open")
-        phone = self.sign_in("--person", "Ida")
-        as_ida, api = self.allow(page, phone, "Ida"), f"/api/v1/homes/{self.home_id}"
+        phone = self.sign_in_limited("Ida")
+        as_ida, api = self.allow(page, phone, "Ida"), self.api
         self.public.json(f"{api}/items/{self.item('Anchor')}/position", phone, "PUT",
                          {"positionMs": 40_000})
         (album,) = self.lan.json(page.path + "items?view=albums")["items"]
@@ -88,20 +84,20 @@ class HouseholdTvTest(LimitedOrderTests, HouseholdTvSite):
         self.assertGreater(len(self.public.json(f"{api}/history", phone)["entries"]), len(on_phone))
 
     def test_a_login_gets_lists_compressed_and_only_when_they_have_changed(self):
-        phone, path = self.sign_in(), f"/api/v1/homes/{self.home_id}/views/recent"
+        phone, path = self.home.sign_in(), f"{self.api}/views/recent"
         with self.public.open(path, phone | {"Accept-Encoding": "gzip"}) as answer:
             known = {"If-None-Match": answer.headers["ETag"]}
             self.assertEqual(json.loads(gzip.decompress(answer.read())),
                              self.public.json(path, phone))
         with self.public.open(path, phone | known) as answer:
             self.assertEqual((answer.status, answer.read()), (304, b""))
-        favourite = f"/api/v1/homes/{self.home_id}/items/{self.item('Ferry')}/favourite"
+        favourite = f"{self.api}/items/{self.item('Ferry')}/favourite"
         self.public.json(favourite, phone, "PUT")
         self.addCleanup(self.public.json, favourite, phone, "DELETE")
         self.assertEqual(self.public.status(path, phone | known), 200)
 
     def test_an_answer_with_a_links_secret_is_not_compressed(self):
-        api, phone = f"/api/v1/homes/{self.home_id}", self.sign_in()
+        api, phone = self.api, self.home.sign_in()
         (album,) = self.public.json(f"{api}/views/albums", phone)["items"]
         link = self.public.json(f"{api}/links", phone, "POST", {"item": album["id"]})
         shared = f"/api/v1/shared/{token_in(link['url'])}/items?parent={album['id']}"
@@ -111,8 +107,7 @@ class HouseholdTvTest(LimitedOrderTests, HouseholdTvSite):
 
     def test_a_viewer_without_a_common_folder_sees_nothing(self):
         page = self.add_tv()
-        self.home.ask("person", "add", "Walt", "--folder", "Private")
-        as_walt = self.allow(page, self.sign_in("--person", "Walt"), "Walt")
+        as_walt = self.allow(page, self.sign_in_limited("Walt", "Private"), "Walt")
         for query in (as_walt, f"view=films&{as_walt}"):
             self.assertEqual(self.titles(page, query), [])
         self.home.ask("person", "remove", "Walt")
@@ -120,13 +115,10 @@ class HouseholdTvTest(LimitedOrderTests, HouseholdTvSite):
 
     def test_consent_is_for_one_tv_and_lasts_until_it_is_withdrawn(self):
         with self.add_tv() as first:
-            owner = self.sign_in()
+            owner = self.home.sign_in()
             viewer = self.allow(first, owner)
         self.restart()
-        page = self.enterContext(Page(self.lan, first.token))
-        page.start()
-        wait_for("its orders", lambda: page.orders)
-        other = self.enterContext(Page(self.lan))
+        page, other = self.switch_on(first), self.enterContext(Page(self.lan))
         self.home.ask("screen", "approve", other.code, "--name", "Other", "--household",
                       "--person", "Other", "--folder", self.work / "Media/Private")
         self.assertEqual(self.lan.status(f"{other.path}items?{viewer}"), 403)
@@ -140,7 +132,7 @@ class HouseholdTvTest(LimitedOrderTests, HouseholdTvSite):
         self.assertIn(self.lan.status(url), (401, 403))
 
     def test_consent_ends_with_the_tv(self):
-        page, owner = self.add_tv(), self.sign_in()
+        page, owner = self.add_tv(), self.home.sign_in()
         viewer = self.allow(page, owner)
         self.home.ask("screen", "end", page.id)
         self.assertEqual(self.public.status(f"/api/v1/screens/{page.id}/viewer", owner), 404)
@@ -149,14 +141,14 @@ class HouseholdTvTest(LimitedOrderTests, HouseholdTvSite):
     def test_a_restore_keeps_consent_and_revives_none(self):
         backup = self.work / "consent.hearth-backup"
         with self.add_tv() as first:
-            owner = self.sign_in()
+            owner = self.home.sign_in()
             withdrawn = self.allow(first, owner)
-            kept = self.allow(first, self.sign_in("--person", "Xenia"), "Xenia")
+            kept = self.allow(first, self.home.sign_in("Xenia"), "Xenia")
             self.home.ask("backup", "create", backup)
             self.public.json(f"/api/v1/screens/{first.id}/viewer", owner, "DELETE")
-        self.running.close()
-        self.home.ask("backup", "restore", backup, "--data", self.work / "data")
-        self.restart()
+        self.home.stop_cleanly()
+        self.home.ask("backup", "restore", backup, "--data", self.home.data)
+        self.home.up()
         page = self.enterContext(Page(self.lan, first.token))
         self.assertEqual([self.lan.status(f"{page.path}items?{one}") for one in (kept, withdrawn)],
                          [200, 403])
@@ -171,7 +163,7 @@ class HouseholdTvTest(LimitedOrderTests, HouseholdTvSite):
             self.assertEqual((now["item"]["title"], now["positionMs"] >= 45_000), (title, True))
 
     def test_resume_alone_sends_no_film_to_a_speaker(self):
-        owner, home = self.sign_in(), f"/api/v1/homes/{self.home_id}"
+        owner, home = self.home.sign_in(), self.api
         self.public.json(f"{home}/queue", owner, "PUT", {"items": [self.item("Dawn")]})
         self.public.json(f"{home}/items/{self.item('Anchor')}/position", owner, "PUT",
                          {"positionMs": 40_000})
@@ -197,7 +189,7 @@ class HouseholdTvTest(LimitedOrderTests, HouseholdTvSite):
 
     def test_it_survives_a_restart_with_what_a_phone_has_begun(self):
         with self.add_tv() as first:
-            owner = self.sign_in()
+            owner = self.home.sign_in()
             for title in ("Anchor", "Diary"):
                 self.play_from(owner, first, title, paused=True)
                 self.public.json(f"/api/v1/renderers/{first.id}/seek", owner, "POST",
@@ -207,8 +199,7 @@ class HouseholdTvTest(LimitedOrderTests, HouseholdTvSite):
         listed = {each["id"]: each for each in self.home.ask("screen", "ls")["screens"]}
         self.assertEqual((listed[first.id]["household"], listed[first.id]["online"]), (True, False))
         self.assertEqual(self.lan.status(first.path + "items"), 403)
-        page = self.enterContext(Page(self.lan, first.token))
-        page.start()
+        page = self.switch_on(first)
         for view in ("resume", "queue", "history"):
             self.assertNotIn("Diary", json.dumps(self.lan.json(f"{page.path}items?view={view}")))
         begun = self.lan.json(page.path + "items?view=resume")["items"]
@@ -219,29 +210,28 @@ class HouseholdTvTest(LimitedOrderTests, HouseholdTvSite):
         status = self.home.ask("renderer", "status", "--on", first.id)
         self.assertEqual((status["state"], status["item"]["title"]), ("playing", "Ferry"))
 
-    def test_it_holds_only_in_the_homes_network(self):
-        page, elsewhere = self.add_tv(), self.enterContext(Page(self.public))
+    def assert_no_household_at(self, address):
+        """Returns a page that waits there."""
+        page, elsewhere = self.add_tv(), self.enterContext(Page(address))
         for path in (page.path + "items", self.play(page, "Ferry")):
-            self.assertEqual(self.public.status(path), 403, path)
-        self.assertEqual(self.public.status("/tv", {}, "POST", {"token": page.token}), 403)
+            self.assertEqual(address.status(path), 403, path)
+        self.assertEqual(address.status("/tv", {}, "POST", {"token": page.token}), 403)
+        owner = self.home.sign_in()
         wish = {"code": elsewhere.code, "household": True, "everything": True}
-        self.assertEqual(self.public.status("/api/v1/screens", self.sign_in(), "POST", wish), 403)
+        self.assertEqual(self.public.status("/api/v1/screens", owner, "POST", wish), 403)
+        return elsewhere
+
+    def test_it_holds_only_in_the_homes_network(self):
+        self.assert_no_household_at(self.public)
 
     def test_it_does_not_hold_through_a_vpn(self):
-        page, elsewhere = self.add_tv(), self.enterContext(Page(self.vpn))
-        for path in (page.path + "items", self.play(page, "Ferry")):
-            self.assertEqual(self.vpn.status(path), 403, path)
-        self.assertEqual(self.vpn.status("/tv", {}, "POST", {"token": page.token}), 403)
-        wish = {"code": elsewhere.code, "household": True, "everything": True}
-        self.assertEqual(self.public.status("/api/v1/screens", self.sign_in(), "POST", wish), 403)
+        elsewhere = self.assert_no_household_at(self.vpn)
         self.home.ask("screen", "approve", elsewhere.code, "--for", "1m")
 
     def test_the_family_plays_on_it_and_only_the_owner_manages_it(self):
         page, waiting = self.add_tv(), self.enterContext(Page(self.lan))
-        self.home.ask("person", "add", "Ben", "--folder", self.work / "Media/Private")
-        ben = self.sign_in("--person", "Ben")
-        self.public.json(f"/api/v1/renderers/{page.id}/play", ben, "POST",
-                         {"home": self.home_id, "item": self.item("Diary")})
+        ben = self.sign_in_limited("Ben", "Private")
+        self.play_from(ben, page, "Diary")
         self.assertEqual(self.lan.status(page.orders["track"]["url"]), 200)
         self.assertEqual(self.lan.status(f"{page.path}items/{self.item('Diary')}"), 404)
         self.assertEqual(self.public.status(f"/api/v1/screens/{page.id}", ben, "DELETE"), 403)
@@ -249,7 +239,7 @@ class HouseholdTvTest(LimitedOrderTests, HouseholdTvSite):
         self.assertEqual(self.public.status("/api/v1/screens", ben, "POST", wish), 403)
 
     def test_its_keys_do_not_start_again_what_a_phone_has_played(self):
-        page, owner = self.add_tv(), self.sign_in()
+        page, owner = self.add_tv(), self.home.sign_in()
         player = f"/api/v1/renderers/{page.id}"
         self.play_from(owner, page, "Diary")
         self.stop_by_key(page)
@@ -259,10 +249,6 @@ class HouseholdTvTest(LimitedOrderTests, HouseholdTvSite):
         self.public.json(f"{player}/volume", owner, "PUT", {"volume": 50})
         self.assertEqual(self.public.json(player, owner)["state"], "stopped")
 
-    def sign_in_limited(self, name):
-        self.home.ask("person", "add", name, "--folder", self.work / "Media/Open")
-        return self.sign_in("--person", name)
-
     HIDDEN, OPEN = "Diary", ("Anchor", "Ferry")
     tv = None
 
@@ -270,7 +256,7 @@ class HouseholdTvTest(LimitedOrderTests, HouseholdTvSite):
         if self.tv is None:
             self.tv = self.add_tv()
         items = [self.item(title) for title in titles]
-        self.public.json(f"/api/v1/renderers/{self.tv.id}/play", self.sign_in(), "POST",
+        self.public.json(f"/api/v1/renderers/{self.tv.id}/play", self.home.sign_in(), "POST",
                          {"home": self.home_id, "items": items, "resume": False, **more})
 
     def call_output(self, phone, method, verb, body):
@@ -279,7 +265,7 @@ class HouseholdTvTest(LimitedOrderTests, HouseholdTvSite):
             return answer.status, json.load(answer)
 
     def test_a_limited_person_cannot_start_again_what_the_owner_has_played(self):
-        page, owner, cleo = self.add_tv(), self.sign_in(), self.sign_in_limited("Cleo")
+        page, owner, cleo = self.add_tv(), self.home.sign_in(), self.sign_in_limited("Cleo")
         player = f"/api/v1/renderers/{page.id}"
         for method, verb in (("POST", "resume"), ("POST", "previous"), ("POST", "seek"),
                              ("POST", "tracks"), ("PUT", "queue")):
@@ -292,18 +278,18 @@ class HouseholdTvTest(LimitedOrderTests, HouseholdTvSite):
                          "Diary")
 
     def test_whoever_resumes_a_stopped_queue_gets_its_history(self):
-        page, owner, dan = self.add_tv(), self.sign_in(), self.sign_in_limited("Dan")
+        page, owner, dan = self.add_tv(), self.home.sign_in(), self.sign_in_limited("Dan")
         player = f"/api/v1/renderers/{page.id}"
         self.play_from(owner, page, "Anchor")
         self.stop_by_key(page)
         self.public.json(f"{player}/resume", dan, "POST")
         self.public.json(f"{player}/seek", dan, "POST", {"positionMs": 95_000})
-        film = f"/api/v1/homes/{self.home_id}/items/{self.item('Anchor')}"
+        film = f"{self.api}/items/{self.item('Anchor')}"
         wait_for("the play", lambda: self.public.json(film, dan).get("playCount"))
         self.assertNotIn("playCount", self.public.json(film, owner))
 
     def test_no_refusal_describes_a_private_film(self):
-        page, owner, eve = self.add_tv(), self.sign_in(), self.sign_in_limited("Eve")
+        page, owner, eve = self.add_tv(), self.home.sign_in(), self.sign_in_limited("Eve")
         player = f"/api/v1/renderers/{page.id}"
         self.play_from(owner, page, "Diary")
         with self.public.open(f"{player}/tracks", eve, "POST", {"subtitles": "9"}) as answer:
@@ -314,7 +300,7 @@ class HouseholdTvTest(LimitedOrderTests, HouseholdTvSite):
             self.assertNotIn(self.item("Diary"), answer.read().decode())
 
     def test_a_phone_that_follows_a_removed_tv_learns_where_it_was(self):
-        page, owner = self.add_tv(), self.sign_in()
+        page, owner = self.add_tv(), self.home.sign_in()
         player = f"/api/v1/renderers/{page.id}"
         version = self.play_from(owner, page, "Ferry", paused=True)["version"]
         waiting = self.public.send(f"{player}?after={version}", owner)
@@ -341,9 +327,7 @@ class HouseholdTvTest(LimitedOrderTests, HouseholdTvSite):
         for flags, says in ((("--person", "Nobody"), "--everything"),
                             (("--person", taken, "--all-folders"), "has other folders"),
                             (("--name", taken, "--all-folders"), "a TV of this name")):
-            refused = subprocess.run(
-                [PROGRAM, "screen", "approve", waiting.code, "--household", *flags], text=True,
-                env=self.home.environment, capture_output=True, check=False, timeout=PATIENCE)
+            refused = self.home.attempt("screen", "approve", waiting.code, "--household", *flags)
             self.assertIn(says, refused.stderr)
         self.assertEqual(self.home.ask("person", "ls"), persons)
         self.home.ask("screen", "approve", waiting.code, "--for", "1m")
@@ -360,10 +344,9 @@ class HouseholdTvTest(LimitedOrderTests, HouseholdTvSite):
 
 
 @unittest.skipUnless(upnp.has_own_network(), "the LAN's port needs a network namespace of its own")
-class TvPageTest(unittest.TestCase):
+class TvPageTest(Site):
     def test_the_page_in_chromium(self):
-        work = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
-        media = make_library(work / "Media")
+        media = make_library(self.work / "Media")
         short = make(media / "Open/Short/Always.mp3", ["sine=d=0.3"]).read_bytes()
         for number, letter in enumerate("BCEFGHIKLMNÖ", 1):
             (media / f"Open/Short/{letter} minor.mp3").write_bytes(short + bytes(number))
@@ -374,7 +357,7 @@ class TvPageTest(unittest.TestCase):
         (media / "Open/Films/Ferry (2019).nfo").write_text(
             "<movie><title>Ferry</title><genre>Drama</genre><mpaa>PG</mpaa><plot>A night on the "
             "last crossing.</plot><actor><name>Ada Lind</name></actor></movie>")
-        run_steps("tv", media=media, data=work / "data")
+        run_steps("tv", media=media, data=self.work / "data")
 
 
 if __name__ == "__main__":

@@ -57,11 +57,10 @@ class RendererOrderTests(LimitedOrderTests):
 
     def sign_in_limited(self, name):
         self.home.ask("person", "add", name, "--folder", "Music")
-        return self.sign_in("--person", name)
+        return self.home.sign_in(name)
 
     def queue_up(self, titles, **more):
-        self.call("/play", "POST", home=self.home_id, items=[self.ids[each] for each in titles],
-                  resume=False, **more)
+        self.start_list(titles, resume=False, **more)
 
     def call_output(self, phone, method, verb, body):
         with self.open(self.path + verb, phone, method, body) as answer:

@@ -40,23 +40,16 @@ class PlayerSite(ScreenSite):
         super().setUpClass()
         cls.home.ask("screen", "phones", "on")
         cls.ids = {}
+        cls.learn_ids("items")
+        for view in ("albums", "audiobooks", "series", "months"):
+            cls.ids.update({each["title"]: each["id"] for each in cls.home.view(view)})
 
-    def library(self, path, *more, phone=None):
-        return self.json(f"/api/v1/homes/{self.home_id}/{path}", phone or self.phone, *more)
-
-    def setUp(self):
-        super().setUp()
-        if not self.ids:
-            self.learn_ids("items")
-            for view in ("albums", "audiobooks", "series", "months"):
-                self.ids.update({each["title"]: each["id"]
-                                 for each in self.library(f"views/{view}")["items"]})
-
-    def learn_ids(self, path):
-        for item in self.library(path)["items"]:
-            self.ids.setdefault(item["title"], item["id"])
+    @classmethod
+    def learn_ids(cls, path):
+        for item in cls.home.call("GET", path)["items"]:
+            cls.ids.setdefault(item["title"], item["id"])
             if item["kind"] == "container":
-                self.learn_ids(f"items?parent={item['id']}")
+                cls.learn_ids(f"items?parent={item['id']}")
 
     def forget_progress(self):
         for folder in self.library("items")["items"]:
@@ -126,6 +119,10 @@ class OutputTests:
     def start(self, title, **more):
         return self.call("/play", "POST", home=self.home_id, item=self.ids[title], **more)
 
+    def start_list(self, titles, phone=None, **more):
+        items = [self.ids[each] for each in titles]
+        return self.call("/play", "POST", phone, home=self.home_id, items=items, **more)
+
     def edit(self, titles=None, **more):
         if titles is not None:
             more["items"] = [self.ids[each] for each in titles]
@@ -151,8 +148,7 @@ class OutputTests:
         return wait_for(state, follow, pause=0)
 
     def test_a_list_starts_at_its_index_and_place(self):
-        now = self.call("/play", "POST", home=self.home_id, index=1, positionMs=40_000,
-                        items=[self.ids[each] for each in ("Three", "One", "Two")])
+        now = self.start_list(("Three", "One", "Two"), index=1, positionMs=40_000)
         self.assertEqual((now["state"], now["item"]["title"], now["own"]), ("playing", "One", True))
         self.assertAlmostEqual(now["positionMs"], 40_000, delta=5000)
         self.assertEqual(self.status(now["item"]["mediaUrl"], self.phone), 200)
@@ -205,9 +201,8 @@ class OutputTests:
         for row in RULES["steps"]:
             with self.subTest(row["name"]):
                 earlier = self.kind == "screen" and self.output.url
-                self.call("/play", "POST", home=self.home_id, paused=True, index=1,
-                          items=[self.ids[each] for each in ("One", row["file"], "Two")],
-                          positionMs=row["atS"] * 1000)
+                self.start_list(("One", row["file"], "Two"), paused=True, index=1,
+                                positionMs=row["atS"] * 1000)
                 if self.kind == "screen":
                     # The home answers a paused start before the page has its orders.
                     self.output.wait_for_track(row["file"], earlier)
@@ -356,8 +351,7 @@ class AllTests(OutputTests):
                      and now["state"] != "starting")
 
         self.forget_progress()
-        titles = ("Making of", "Pilot", "Storm", "Calm", "Return")
-        self.call("/play", "POST", home=self.home_id, items=[self.ids[each] for each in titles])
+        self.start_list(("Making of", "Pilot", "Storm", "Calm", "Return"))
         watch(0)
         self.call("/volume", "PUT", volume=50)
         for index in range(1, 1 + RULES["untouchedEpisodesMax"]):
@@ -393,7 +387,7 @@ class ScreenPlayerTest(AllTests, PlayerSite):
 
     def connect(self):
         self.plugged_in = self.enterContext(contextlib.ExitStack())
-        self.output = self.plugged_in.enter_context(Screen(self))
+        self.output = self.plugged_in.enter_context(Screen(self.home.public))
         screen = self.json("/api/v1/screens", self.phone, "POST", {"code": self.output.code})
         self.path = f"/api/v1/renderers/{screen['id']}"
         self.output.start()
@@ -409,7 +403,7 @@ class ScreenPlayerTest(AllTests, PlayerSite):
         self.assertEqual((self.call()["length"], self.library("queue")["childCount"]), (0, 1))
 
     def test_a_limit_holds_for_a_queue_that_plays(self):
-        self.phone = self.sign_in("--person", "Cleo")
+        self.phone = self.home.sign_in("Cleo")
         self.connect()
         self.start("Tones")
         self.home.ask("person", "limit", "Cleo", "--folder", "Books")
@@ -437,7 +431,7 @@ class RendererPlayerTest(sweep(OutputTests, AllTests), RendererOrderTests, Playe
 
     def test_a_limited_person_keeps_entries_that_they_cannot_see(self):
         ben = self.sign_in_limited("Ben")
-        self.call("/play", "POST", home=self.home_id, items=[self.ids["Podcast"], self.ids["One"]])
+        self.start_list(("Podcast", "One"))
         self.assertNotIn("item", self.call(phone=ben))
         queue = self.call("/queue", phone=ben)
         self.assertEqual((queue["ids"], len(queue["items"])), (["", self.ids["One"]], 1))
@@ -446,16 +440,15 @@ class RendererPlayerTest(sweep(OutputTests, AllTests), RendererOrderTests, Playe
 
     def test_what_another_person_adds_stays_out_of_the_starters_saved_queue(self):
         gus = self.sign_in_limited("Gus")
-        now = self.call("/play", "POST", home=self.home_id, items=[self.ids["One"]])
+        now = self.start_list(["One"])
         self.call("/queue", "PUT", gus, revision=now["revision"],
                   items=[self.ids["One"], self.ids["Two"]])
         self.edit(["One", "Two", "Three"])
         wait_for("the saved queue", lambda: self.saved_titles() == ["One", "Three"])
 
     def test_a_queue_is_saved_without_the_entries_that_its_starter_has_lost(self):
-        hal = self.sign_in("--person", "Hal")
-        self.call("/play", "POST", hal, home=self.home_id,
-                  items=[self.ids[title] for title in ("Podcast", "One", "Two")], index=1)
+        hal = self.home.sign_in("Hal")
+        self.start_list(("Podcast", "One", "Two"), hal, index=1)
         self.home.ask("person", "limit", "Hal", "--folder", "Music")
         self.library("queue", "PUT", {"items": [self.ids["Suite"]]}, phone=hal)
         self.call("/next", "POST", hal)
@@ -468,8 +461,7 @@ class RendererPlayerTest(sweep(OutputTests, AllTests), RendererOrderTests, Playe
         self.assertEqual(self.status(self.path + "/queue", dan, "PUT", edit), 404)
 
     def test_what_the_starter_of_a_queue_cannot_see_is_refused_and_not_skipped(self):
-        now = self.call("/play", "POST", self.sign_in_limited("Fay"), item=self.ids["Tones"],
-                        home=self.home_id)
+        now = self.start("Tones", phone=self.sign_in_limited("Fay"))
         items = [self.ids["One"], self.ids["Podcast"]]
         self.assertEqual(self.refusal("/queue", "PUT", revision=now["revision"], items=items)[0],
                          403)
@@ -486,7 +478,7 @@ class RendererPlayerTest(sweep(OutputTests, AllTests), RendererOrderTests, Playe
         self.forget_progress()
         eve = self.sign_in_limited("Eve")
         self.start("Tones")
-        self.call("/play", "POST", eve, home=self.home_id, item=self.ids["Suite"])
+        self.start("Suite", phone=eve)
         self.reach(300)
         now = self.call()
         self.assertEqual((now["own"], now["length"], "playCount" in now["item"]), (False, 1, False))

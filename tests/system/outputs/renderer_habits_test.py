@@ -1,30 +1,23 @@
 """`hearth play` on scripted renderers with the habits that owners report."""
 
-import pathlib
-import subprocess
-import tempfile
 import unittest
 
-from cluster import PROGRAM, wait_for
+from cluster import wait_for
 from ffmpeg_tools import decode, pitch_of, probe, samples_of
 from harness import Home
 from outputs import upnp
-from outputs.dlna_site import scanned_server, write_track
+from outputs.dlna_site import DlnaTest, write_track
 from outputs.friends_lan import LanTest, ip
 from outputs.tv_site import FILES, GERMAN_HZ, ScriptedRenderer, make_library
-from suite import PATIENCE
 
 SAMSUNG = "Samsung Electronics QE55Q80AATXXC"
 
 
-@unittest.skipUnless(upnp.has_own_network(), "SSDP needs a network namespace of its own")
-class Habits(unittest.TestCase):
+class Habits(DlnaTest):
     @classmethod
     def setUpClass(cls):
-        work = pathlib.Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
-        make_library(work / "Media")
-        cls.home = cls.enterClassContext(Home.standalone(work, "--dlna", "lo"))
-        scanned_server(FILES)
+        make_library(cls.work / "Media")
+        cls.start_home(FILES)
 
     def renderer(self, *arguments, **named):
         self.device = self.enterContext(ScriptedRenderer(*arguments, **named))
@@ -35,9 +28,7 @@ class Habits(unittest.TestCase):
         return self.home.ask(*arguments, "--on", self.device.udn[5:], "--interface", "lo")
 
     def attempt(self, *arguments):
-        command = [PROGRAM, *arguments, "--on", self.device.udn[5:], "--interface", "lo"]
-        return subprocess.run(command, env=self.home.environment, text=True, capture_output=True,
-                              timeout=PATIENCE, check=False)
+        return self.home.attempt(*arguments, "--on", self.device.udn[5:], "--interface", "lo")
 
     def fails(self, message, *arguments):
         done = self.attempt(*arguments)
@@ -150,9 +141,7 @@ class TwoNetworks(LanTest):
                "addr add 192.168.7.2/24 dev lan0", "link set peer up", "link set lan0 up",
                "link set wlan0 down")
             write_track(self.work / "Media/One.mp3", TALB="Bridges")
-            home = self.enterContext(Home.standalone(self.work, "--dlna", "auto"))
-            wait_for("the scan", lambda: home.ask("library", "ls", "--view", "albums")["items"],
-                     pause=0.3)
+            home = self.enterContext(Home.standalone(self.work, "--dlna", "auto")).settle()
             self.assertRegex(home.ask("m3u", "Bridges")["url"], r"^http://192\.168\.7\.2:")
 
 

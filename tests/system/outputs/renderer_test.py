@@ -63,6 +63,10 @@ class GmediarenderTest(LanTest):
     def transport(self, action, **arguments):
         return self.device.call(action, "AVTransport", InstanceID=0, **arguments)
 
+    def view(self, name):
+        with self.namespace(self.laptop):
+            return self.cluster.pages(f"homes/{self.cluster.home()['id']}/views/{name}")
+
     def reaches(self, state, position_ms=0):
         def status():
             now = self.hearth("renderer", "status")
@@ -78,8 +82,7 @@ class RendererTest(GmediarenderTest):
         self.assertRegex(self.run_hearth("renderer", "ls").stdout, rf"^Kitchen\?Radio +{TV}")
         self.assertEqual(self.hearth("play", "short", "--on", "KITCHEN")["length"], 3)
         self.assertNotIn("error", self.reaches("finished"))
-        played = self.hearth("library", "ls", "--view", "most-played")["items"]
-        played = sorted((item for item in played if item["album"] == "Short"),
+        played = sorted((item for item in self.view("most-played") if item["album"] == "Short"),
                         key=lambda item: item["playedAt"])
         self.assertEqual([(item["title"], item["playCount"]) for item in played],
                          [("One", 1), ("Two", 1), ("Intro", 1)])
@@ -133,13 +136,12 @@ class RendererTest(GmediarenderTest):
         self.assertEqual(self.transport("GetTransportInfo")["CurrentTransportState"], "PLAYING")
 
     def listed(self, title):
-        tracks = self.hearth("library", "ls", "--view", "tracks")["items"]
-        return next((item for item in tracks if item["title"] == title), None)
+        return next((item for item in self.view("tracks") if item["title"] == title), None)
 
     def test_the_queue_is_still_saved_after_one_of_its_tracks_was_deleted(self):
         self.hearth("play", "Pruned", "--on", TV)
         (self.work / "media/Pruned/Deleted.mp3").unlink()
-        wait_for("the deletion", lambda: not self.listed("Deleted"), pause=COMMAND_PAUSE_S)
+        wait_for("the deletion", lambda: not self.listed("Deleted"))
         self.assertEqual(self.hearth("renderer", "next")["item"]["title"], "Last")
         self.hearth("renderer", "stop")
         resumed = self.hearth("play", "--resume")
@@ -149,13 +151,11 @@ class RendererTest(GmediarenderTest):
         track = self.listed("First")["id"]
         away = (self.work / "media").rename(self.work / "away")
         try:
-            wait_for("the loss", lambda: self.listed("First").get("available") is False,
-                     pause=COMMAND_PAUSE_S)
+            wait_for("the loss", lambda: self.listed("First").get("available") is False)
             self.assertIn("cannot play", self.run_hearth("play", track, "--on", TV).stderr)
         finally:
             away.rename(self.work / "media")
-        wait_for("the drive", lambda: self.listed("First").get("available", True),
-                 pause=COMMAND_PAUSE_S)
+        wait_for("the drive", lambda: self.listed("First").get("available", True))
         self.hearth("renderer", "resume")
         self.reaches("playing")
 
@@ -229,7 +229,7 @@ class BusyRendererTest(GmediarenderTest):
         ended = self.reaches("finished")
         self.assertEqual((ended["index"], ended.get("error")), (2, None))
         self.assertEqual((self.tv.calls["SetAVTransportURI"], self.tv.calls["Play"]), (1, 1))
-        tracks = self.hearth("library", "ls", "--view", "most-played")["items"]
+        tracks = self.view("most-played")
         self.assertEqual([item["playCount"] for item in tracks if item["album"] == "Joined"],
                          [1, 1, 1])
 

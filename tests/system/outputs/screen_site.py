@@ -1,21 +1,17 @@
 """A home with screens, and the page that a screen shows."""
 
 import contextlib
-import http.client
 import json
-import pathlib
-import tempfile
 import threading
 import unittest
 
-from access.streams import PAGE, PUBLIC, StreamTest, token_in
-from cluster import free_port, padded_film
-from harness import Home
+from access.streams import StreamTest
+from cluster import padded_film
+from harness import Site
 from outputs import upnp
 from outputs.dlna_site import scanned_server
+from outputs.proxied_home import ProxiedHome
 from outputs.tv_site import FILES, make_library
-from people import holder_flags
-from suite import PATIENCE
 
 ABILITIES = {"mimes": ["video/mp4", "audio/flac"],
              "codecs": [{"codec": name} for name in ("h264", "aac", "flac")]}
@@ -59,7 +55,11 @@ class Page(contextlib.AbstractContextManager):
 
 
 @unittest.skipUnless(upnp.has_own_network(), "SSDP needs a network namespace of its own")
-class ScreenSite(StreamTest):
+class ScreenSite(StreamTest, Site):
+    """`open`, `status` and `json` go to the public address, where `phone` is the owner's login."""
+
+    home_type = ProxiedHome
+
     @classmethod
     def make_media(cls, media):
         """Returns the number of files."""
@@ -69,46 +69,23 @@ class ScreenSite(StreamTest):
 
     @classmethod
     def setUpClass(cls):
-        work = pathlib.Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
-        files = cls.make_media(work / "Media")
-        cls.port = free_port()
-        cls.home = cls.enterClassContext(Home.standalone(
-            work, "--dlna", "lo", "--public-url", PUBLIC,
-            "--public-listen", f"127.0.0.1:{cls.port}"))
+        files = cls.make_media(cls.work / "Media")
+        cls.home = cls.enterClassContext(cls.home_type(cls.work, "--dlna", "lo")).settle()
         scanned_server(files)
-        cls.home_id = cls.home.ask("homes")["homes"][0]["id"]
-
-    def open(self, url, headers=None, method="GET", body=None, source="192.0.2.1"):
-        connection = http.client.HTTPConnection("127.0.0.1", self.port, timeout=PATIENCE)
-        connection.request(method, url.removeprefix(PUBLIC), body and json.dumps(body),
-                           {"Host": "attic.test", "X-Forwarded-For": source, "Connection": "close",
-                            **(headers or {})})
-        return connection.getresponse()
-
-    def status(self, *arguments, **more):
-        with self.open(*arguments, **more) as answer:
-            return answer.status
-
-    def json(self, *arguments, **more):
-        with self.open(*arguments, **more) as answer:
-            body = json.loads(answer.read())
-        self.assertLess(answer.status, 300, body)
-        return body
-
-    def sign_in(self, *flags):
-        flags = holder_flags(self.home.ask, flags)
-        wish = {"invitation": token_in(self.home.ask("login", "invite", *flags)["url"])}
-        with self.open("/api/v1/session", PAGE, "POST", wish) as answer:
-            return {**PAGE, "Cookie": answer.getheader("set-cookie").split(";")[0]}
+        cls.home_id, public = cls.home.id, cls.home.public
+        cls.open, cls.status, cls.json = public.open, public.status, public.json
 
     def setUp(self):
-        self.phone = self.sign_in()
+        self.phone = self.home.sign_in()
 
     def item(self, title):
-        return self.home.ask("library", "search", title)["items"][0]["id"]
+        return self.home.search(title)["id"]
+
+    def library(self, path, *more, phone=None):
+        return self.json(f"/api/v1/homes/{self.home_id}/{path}", phone or self.phone, *more)
 
     def add_screen(self, **wish):
-        page = self.enterContext(Page(self))
+        page = self.enterContext(Page(self.home.public))
         self.assertEqual(self.status(page.path + "events"), 202)
         page.id = self.json("/api/v1/screens", self.phone, "POST",
                             {"code": page.code.lower(), **wish})["id"]

@@ -4,19 +4,40 @@ import contextlib
 import http.client
 import socket
 import ssl
+import struct
 import unittest
 import urllib.parse
 
-from access.streams import PAGE
+from access.streams import PAGE, token_in
+from clocks import Clocks
 from cluster import MEDIA, EdgeCluster, timed, wait_for
+from ffmpeg_tools import make
+from harness import Home, Site
+from outputs import upnp
+from outputs.household_tv_site import LAN_FLAGS, LAN_PORT, TAILSCALE_PEER, tailscale_peer
+from outputs.proxied_home import Address, ProxiedHome
 from outputs.screen_site import ABILITIES, Page, ScreenSite
-from outputs.tv_site import ScriptedRenderer
+from outputs.tv_site import H264, ScriptedRenderer
 from suite import PATIENCE, sweep
 
-SHORT_LIFE_S = 20  # Of a screen that must begin to play before it expires, also on a busy machine.
+SHORT_LIFE_S = 3600  # It outlasts any case, and is shorter than a screen's usual four hours.
+
+
+class HomeWithClock(ProxiedHome):
+    def __init__(self, folder, *flags):
+        super().__init__(folder, *flags)
+        self.clocks = Clocks(folder)
+        self.environment |= self.clocks.environment
+
+    def put_date_forward(self, seconds):
+        """The monotonic clock stays, so that no timeout of HTTP cuts a stream meanwhile."""
+        with self.clocks.file.open("r+b") as offsets:
+            offsets.write(struct.pack("q", 1000 * seconds))
 
 
 class ScreenTest(ScreenSite):
+    home_type = HomeWithClock
+
     def test_a_screen_gets_only_what_is_played_to_it(self):
         page = self.add_screen(name="<b>Ben's")
         first = self.play(page, "Big")["url"]
@@ -32,8 +53,8 @@ class ScreenTest(ScreenSite):
 
     def test_a_screen_ends_by_command_by_time_and_with_its_login(self):
         def expire():
-            wait_for("its time", lambda: not self.json("/api/v1/screens", self.phone)["screens"],
-                     pause=0.5)
+            self.home.put_date_forward(SHORT_LIFE_S)
+            wait_for("its time", lambda: not self.json("/api/v1/screens", self.phone)["screens"])
 
         for wish, end in (({"name": "Den"}, lambda: self.home.ask("screen", "end", "den")),
                           ({"expiresInS": SHORT_LIFE_S}, expire),
@@ -68,7 +89,7 @@ class ScreenTest(ScreenSite):
         wait_for("the next photo", lambda: (page.orders["track"] or {}).get("title") == "red")
 
     def test_a_code_works_once_and_guesses_are_limited(self):
-        page, other = self.add_screen(), self.sign_in()
+        page, other = self.add_screen(), self.home.sign_in()
         self.assertEqual(self.status(f"/api/v1/renderers/{page.id}", other), 404)
         self.assertEqual(self.status(f"/api/v1/screens/{page.id}", other, "DELETE"), 404)
         statuses = [self.status("/api/v1/screens", other, "POST", {"code": page.code})
@@ -78,10 +99,10 @@ class ScreenTest(ScreenSite):
             self.assertEqual(self.status("/api/v1/screens", self.phone, "POST", wish), 400)
 
     def test_a_flood_of_waiting_screens_displaces_nobody(self):
-        page, waiting = self.add_screen(), self.enterContext(Page(self))
+        page, waiting = self.add_screen(), self.enterContext(Page(self.home.public))
         url = self.play(page, "Plain")["url"]
         for number in range(1500):
-            self.json("/tv", method="POST", source=f"198.51.100.{number % 250}")
+            self.json("/tv", {"X-Forwarded-For": f"198.51.100.{number % 250}"}, "POST")
         self.assertEqual(self.status(url), 200)
         self.json("/api/v1/screens", self.phone, "POST", {"code": waiting.code})
 
@@ -99,8 +120,8 @@ class ScreenTest(ScreenSite):
 
     def test_a_receiver_plays_one_item_without_a_cookie_until_the_login_ends(self):
         def signed(title):
-            return self.json(f"/api/v1/homes/{self.home_id}/items/{self.item(title)}/playback",
-                             self.phone, "POST", {**ABILITIES, "forReceiver": True})["url"]
+            return self.library(f"items/{self.item(title)}/playback", "POST",
+                                {**ABILITIES, "forReceiver": True})["url"]
 
         receiver = {"Origin": "https://www.gstatic.com", "Sec-Fetch-Site": "cross-site"}
         url = signed("Rip")
@@ -115,7 +136,7 @@ class ScreenTest(ScreenSite):
         film = signed("Big")
         self.assertEqual(self.status(film.replace(self.item("Big"), self.item("Plain"))), 403)
         login = self.json("/api/v1/session", self.phone)["login"]["id"]
-        another = self.json("/api/v1/session", self.sign_in())["login"]["id"]
+        another = self.json("/api/v1/session", self.home.sign_in())["login"]["id"]
         self.assertEqual(self.status(film.replace(login, another)), 403)
         self.assert_cut(self.open(film), lambda: self.home.ask("login", "revoke", login))
         self.assertEqual(self.status(film), 403)
@@ -140,6 +161,29 @@ class ScreenTest(ScreenSite):
         self.home.ask("screen", "phones", "off")
         wait_for("the stop", lambda: radio.state == "STOPPED")
         self.assertEqual(self.status(*play), 404)
+
+
+@unittest.skipUnless(upnp.has_own_network(), "the LAN's port needs a network namespace of its own")
+class ReceiverTest(Site):
+    """A Chromecast gets the wifi's numeric address, however the phone has reached the home."""
+
+    def test_its_url_has_neither_the_computers_name_nor_the_vpns_address(self):
+        make(self.work / "Media/Ferry (2019).mp4", ["testsrc=s=160x90:r=2:d=10"], H264)
+        self.enterContext(tailscale_peer())
+        home = self.enterContext(Home.standalone(self.work, *LAN_FLAGS)).settle()
+        (film,) = home.view("films")
+        path = f"/api/v1/{home.base}/items/{film['id']}/playback"
+        wish = {"mimes": ["video/mp4"], "codecs": [{"codec": "h264"}], "forReceiver": True}
+        for host, source in (("attic.local", "127.0.0.1"), ("100.64.0.1", TAILSCALE_PEER)):
+            phone = Address(LAN_PORT, {"Hearth-Page": "1", "Host": f"{host}:{LAN_PORT}"}, source)
+            invitation = {"invitation": token_in(home.ask("login", "invite")["url"])}
+            with phone.open("/api/v1/session", {}, "POST", invitation) as answer:
+                login = {"Cookie": answer.getheader("set-cookie").split(";")[0]}
+            url = phone.json(path, login, "POST", wish)["url"]
+            self.assertRegex(url, f"^http://127.0.0.1:{LAN_PORT}/cast/")
+            self.assertEqual(Address(LAN_PORT).status(url), 200)
+            own = phone.json(f"{path}?sameOrigin=true", login, "POST", wish)["url"]
+            self.assertRegex(own, f"^http://{host}:{LAN_PORT}/cast/")
 
 
 class EdgeTest(unittest.TestCase):

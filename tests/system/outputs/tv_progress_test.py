@@ -5,7 +5,7 @@ import unittest
 from cluster import wait_for
 from ffmpeg_tools import make
 from outputs.household_tv_site import HouseholdTvSite, make_library
-from outputs.screen_site import ABILITIES, Page
+from outputs.screen_site import ABILITIES
 from outputs.tv_site import H264
 
 
@@ -37,13 +37,10 @@ class TvProgressTest(HouseholdTvSite):
         return media
 
     def setUp(self):
-        self.api, self.tv = f"/api/v1/homes/{self.home_id}", self.add_tv()
-        self.phone = self.new_phone("Ann")
+        self.tv, self.phone = self.add_tv(), self.new_phone("Ann")
 
     def new_phone(self, name):
-        person = f"{name} {self._testMethodName[-30:]}"
-        self.home.ask("person", "add", person, "--folder", self.work / "Media/Open")
-        return self.sign_in("--person", person)
+        return self.sign_in_limited(f"{name} {self._testMethodName[-30:]}")
 
     def episodes(self, series):
         items = self.public.json(f"{self.api}/views/episodes", self.phone)["items"]
@@ -139,17 +136,11 @@ class TvProgressTest(HouseholdTvSite):
             self.assertEqual([self.tracks_on_tv(each) for each in (chosen_in, heard_in)],
                              [(2, 2)] * 2)
         self.choose_by_remote(1, 0)
-        self.restart_with_tv()
-        self.assertEqual([self.tracks_on_tv(self.item(title)) for title in ("Babylon", "Twins")],
-                         [(1, 0), (2, 2)])
-
-    def restart_with_tv(self):
         self.tv.__exit__()
         self.restart()
-        page = self.enterContext(Page(self.lan, self.tv.token))
-        page.id, self.tv = self.tv.id, page
-        page.start()
-        wait_for("its orders", lambda: page.orders)
+        self.tv = self.switch_on(self.tv)
+        self.assertEqual([self.tracks_on_tv(self.item(title)) for title in ("Babylon", "Twins")],
+                         [(1, 0), (2, 2)])
 
     def test_a_choice_in_a_sent_film_leaves_the_familys_languages(self):
         self.play_from(self.phone, self.tv, "Babel", paused=True)

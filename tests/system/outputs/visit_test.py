@@ -8,9 +8,10 @@ import urllib.parse
 
 from cluster import MEDIA, Cluster, media_files, padded_film, wait_for
 from outputs import upnp
+from outputs.dlna_site import open_stream
 from outputs.friends_lan import LAPTOP, PHONE, TV, LanTest, ip
 from people import CONFLICT, NOT_FOUND, USAGE, Person, Waiting
-from suite import PATIENCE, long_only
+from suite import long_only
 
 ALBUM = ["Dawn", "Sunrise & Dew", "Noon <live>"]
 SILENCE_S = 1  # No byebye may come for so long, which a slow machine cannot fail.
@@ -95,11 +96,8 @@ class VisitTest(LanTest):
 
     def test_the_end_says_byebye_cuts_streams_and_kills_urls(self):
         tv = self.start("Long", "--allow", TV)
-        url = urllib.parse.urlsplit(tv.browse(tv.find("Films").id).objects[0].url)
-        connection = http.client.HTTPConnection(url.netloc, timeout=PATIENCE)
-        self.addCleanup(connection.close)
-        connection.request("GET", url.path)
-        stream = connection.getresponse()
+        url = tv.browse(tv.find("Films").id).objects[0].url
+        stream = self.enterContext(open_stream(url))
         self.assertEqual(len(stream.read(1000)), 1000)
         with upnp.Ssdp(TV, listens=True) as ssdp:
             self.hearth("visit", "end")
@@ -110,7 +108,7 @@ class VisitTest(LanTest):
         self.fails(USAGE, "outside the network", "visit", "allow", TV, "203.0.113.9")
         self.expect_refusal(again)
         self.hearth("visit", "allow", TV, PHONE)
-        self.assertIn(again.request(url.path).status, (403, 404))
+        self.assertIn(again.request(urllib.parse.urlsplit(url).path).status, (403, 404))
 
     def test_allowing_another_device_says_no_byebye_to_one_that_plays(self):
         ssdp = self.enterContext(upnp.Ssdp(TV, listens=True))

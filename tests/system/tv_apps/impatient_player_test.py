@@ -1,59 +1,57 @@
-"""A player that hangs up as Apple's does can seek where conversion has 1.5 times real time."""
+"""A player that hangs up as Apple's does can seek where conversion has 1.5 times real time.
 
-import contextlib
+That player waits 3.5 s for a header, so the header must not wait for FFmpeg. Each case holds FFmpeg
+back until the header has come, and reports how long that took.
+"""
+
 import http.client
 import os
-import pathlib
 import re
 import signal
-import tempfile
 import unittest
-import urllib.parse
 
+from cluster import timed, wait_for
 from ffmpeg_tools import decode, make
-from suite import PATIENCE
-from tv_apps.slow_home import slow_ffmpeg
-from tv_apps.tv_site import HOST, PROFILE, TvHome
+from library.films.film_streams import playlist_urls, readers_of
+from outputs.proxied_home import Address
+from tv_apps.slow_home import ffmpeg_held, slow_ffmpeg
+from tv_apps.tv_site import TvSite
 
-HEADER_WAIT_S, TRIES = 3.5, 3
+HEADER_WAIT_S = 3.5
 RATE = 25
 # Each frame has a brightness of its own among its neighbours.
 PICTURE = f"color=s=64x64:r={RATE}:d=80,geq=lum='16+mod(N*7,211)':cb=128:cr=128"
 BRIGHTNESS = "-fps_mode passthrough -vf extractplanes=y,scale=1:1 -f rawvideo"
 
 
-class ImpatientPlayerTest(unittest.TestCase):
+class ImpatientPlayerTest(TvSite):
     @classmethod
     def setUpClass(cls):
-        work = pathlib.Path(cls.enterClassContext(tempfile.TemporaryDirectory(prefix="hearth-")))
-        cls.home = TvHome(work, "--log-level", "debug", *slow_ffmpeg(work, 1.5))
-        cls.addClassCleanup(cls.home.pc.stop)
-        cls.film = make(cls.home.media / "Mill (1990).mp4", [PICTURE],
+        cls.flags += slow_ffmpeg(cls.work, 1.5)
+        super().setUpClass()
+
+    @classmethod
+    def make_media(cls, media):
+        cls.film = make(media / "Mill (1990).mp4", [PICTURE],
                         "-c:v libx265 -preset ultrafast -x265-params log-level=none:pools=none")
-        cls.home.start()
 
     def ask(self, url):
         """Returns the answer as soon as its header has come."""
-        is_own = url.startswith("/media/")
-        for _ in range(TRIES):
-            connection = http.client.HTTPConnection(
-                "127.0.0.1", self.home.port if is_own else self.home.public, HEADER_WAIT_S)
-            self.addCleanup(connection.close)
-            connection.request("GET", url, headers={} if is_own else {"Host": HOST})
-            link = connection.sock
-            with contextlib.suppress(TimeoutError):
-                answer = connection.getresponse()
-                link.settimeout(PATIENCE)
-                self.assertEqual(answer.status, 200)
-                return connection, answer
-            connection.close()
-        return self.fail(f"no header for {url}")
+        address = Address(self.home.port) if url.startswith("/media/") else self.home.public
+        with timed("tv_apps.hls_header_s", HEADER_WAIT_S):
+            answer = self.enterContext(address.open(url))
+        self.assertEqual(answer.status, 200)
+        return answer
+
+    def fetch_segment(self, url):
+        with ffmpeg_held(self.work):
+            answer = self.ask(url)
+        return answer.read()
 
     def segment(self, url, seconds):
         """The URL and the start in ms of the first segment that begins at `seconds` or later."""
-        text = self.ask(url)[1].read().decode()
-        urls = [urllib.parse.urljoin(url, line) for line in text.splitlines() if line[0] != "#"]
-        if "#EXT-X-STREAM-INF" in text:
+        urls = playlist_urls(lambda each: self.ask(each).read(), url)
+        if ".m3u8" in urls[0]:
             return self.segment(urls[0], seconds)
         starts = {each: int(re.search(r"startMs=(\d+)", each)[1]) for each in urls[1:]}
         return next(found for found in starts.items() if found[1] >= 1000 * seconds)
@@ -64,8 +62,7 @@ class ImpatientPlayerTest(unittest.TestCase):
 
     def seeks(self):
         """Where each FFmpeg so far has begun to read the picture, in ms."""
-        log = self.home.pc.said("node.ready").string
-        return [int(ms) for ms in re.findall(r"transcode\.started.*? -ss (\d+)ms", log)]
+        return [int(ms) for ms in re.findall(r"transcode\.started.*? -ss (\d+)ms", self.home.log())]
 
     def assert_whole(self, data, start_ms):
         first = -(-start_ms * RATE // 1000)
@@ -76,30 +73,31 @@ class ImpatientPlayerTest(unittest.TestCase):
 
     def test_a_seek_far_from_a_key_frame_lands_through_the_jellyfin_routes(self):
         app = self.home.app()
-        info = app.call(f"Items/{app.ids()['Mill']}/PlaybackInfo", "POST",
-                        {"DeviceProfile": PROFILE})
-        url, start_ms = self.segment(info["MediaSources"][0]["TranscodingUrl"], 13)
-        self.assert_whole(self.ask(url)[1].read(), start_ms)
+        url, start_ms = self.segment(app.source(app.ids()["Mill"])["TranscodingUrl"], 13)
+        self.assert_whole(self.fetch_segment(url), start_ms)
 
     def test_a_repeated_request_joins_its_job(self):
         url, start_ms = self.own_segment(23)
         before = len(self.seeks())
-        self.ask(url)[0].close()
-        self.assert_whole(self.ask(url)[1].read(), start_ms)
+        with ffmpeg_held(self.work):
+            self.ask(url).close()
+            answer = self.ask(url)
+        self.assert_whole(answer.read(), start_ms)
         self.assertEqual(len(self.seeks()), before + 1)
 
     def test_a_segment_that_begins_with_a_key_frame_needs_no_earlier_one(self):
         url, start_ms = self.own_segment(40)
         self.assertIn("keyFrame=1", url)
-        self.assert_whole(self.ask(url)[1].read(), start_ms)
+        self.assert_whole(self.fetch_segment(url), start_ms)
         self.assertGreaterEqual(self.seeks()[-1], start_ms)
 
     def test_a_failure_after_the_header_breaks_the_connection(self):
-        _, answer = self.ask(self.own_segment(63)[0])
-        for link in pathlib.Path("/proc").glob("[0-9]*/fd/0"):
-            with contextlib.suppress(OSError):
-                if link.readlink() == self.film:
-                    os.kill(int(link.parts[2]), signal.SIGKILL)
+        url, _ = self.own_segment(63)
+        earlier = readers_of(self.film)
+        with ffmpeg_held(self.work):
+            answer = self.ask(url)
+            for pid in wait_for("its FFmpeg", lambda: readers_of(self.film) - earlier):
+                os.kill(pid, signal.SIGKILL)
         with self.assertRaises((http.client.IncompleteRead, ConnectionResetError)):
             answer.read()
 

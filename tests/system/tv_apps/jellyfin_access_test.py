@@ -10,13 +10,11 @@ import os
 import re
 import socket
 import unittest
-import urllib.parse
 
 from cluster import wait_for
 from ffmpeg_tools import make
-from harness import plain_request
 from suite import PATIENCE
-from tv_apps.tv_site import H264, HOST, TvApp, TvSite, make_large
+from tv_apps.tv_site import H264, TvSite, make_large
 
 REFUSED = (404, 429)
 
@@ -32,45 +30,43 @@ def discover(question=b"Who is JellyfinServer?"):
 
 
 class AccessTest(TvSite):
-    def stranger(self):
-        return TvApp(self.home.public, HOST)
+    def doctor(self):
+        return self.home.attempt("doctor", "--data", self.home.data).stdout
 
     def test_an_app_finds_the_home_by_itself(self):
         self.assertEqual(wait_for("an answer", discover), {
             "Address": f"http://127.0.0.1:{self.home.lan}", "Name": "Hearth",
-            "Id": self.stranger().call("System/Info/Public")["Id"]})
+            "Id": self.home.stranger().call("System/Info/Public")["Id"]})
 
     def test_a_jellyfin_that_has_the_port_of_discovery_keeps_it(self):
-        self.home.pc.stop()
-        self.addCleanup(self.home.start)
+        self.home.stop()
+        self.addCleanup(self.home.up)
         with socket.socket(type=socket.SOCK_DGRAM) as other:
             other.bind(("", 7359))  # As Jellyfin binds it, with no option to share it.
-            self.home.start()
-            self.home.pc.said("lan.discovery_off")
+            self.home.up()
+            self.home.said("lan.discovery_off")
             self.assertIn("Films", self.home.app(in_lan=True).ids())
-            report = self.home.pc.attempt("doctor", "--data", self.home.pc.data).stdout
-            self.assertIn(f"type http://127.0.0.1:{self.home.lan} into TV apps", report)
+            self.assertIn(f"type http://127.0.0.1:{self.home.lan} into TV apps", self.doctor())
 
     def test_the_port_is_left_free_while_jellyfin_is_installed(self):
-        self.home.pc.environment["PATH"] = f"{self.work}:{os.environ['PATH']}"
-        self.home.start()
+        self.home.environment["PATH"] = f"{self.work}:{os.environ['PATH']}"
+        self.home.up()
         wait_for("an answer", discover)
         (self.work / "jellyfin").touch(0o755)
-        wait_for("the port", lambda: "TV apps" in self.home.pc.attempt(
-            "doctor", "--data", self.home.pc.data).stdout, pause=0.5)
+        wait_for("the port", lambda: "TV apps" in self.doctor(), pause=0.5)
         with socket.socket(type=socket.SOCK_DGRAM) as other:
             other.bind(("", 7359))
         (self.work / "jellyfin").unlink()
         wait_for("an answer", discover)
 
     def test_a_code_gives_one_app_password_under_the_devices_name(self):
-        app = self.stranger()
+        app = self.home.stranger()
         asked = app.call("QuickConnect/Initiate", "POST")
         self.assertFalse(app.call("QuickConnect/Connect", secret=asked["Secret"])["Authenticated"])
         app.call("Users/AuthenticateWithQuickConnect", "POST", asked, 401)
-        self.home.pc.run("person", "add", "Mia", "--everything")
-        said = self.home.pc.run("login", "approve", asked["Code"], "--person", "Mia", "--expires",
-                                "3d")
+        self.home.run("person", "add", "Mia", "--everything")
+        said = self.home.run("login", "approve", asked["Code"], "--person", "Mia", "--expires",
+                             "3d")
         self.assertRegex(said, r'"Den TV" is signed in as Mia until .*app-password revoke')
         for _ in range(2):
             state = app.call("QuickConnect/Connect", secret=asked["Secret"])
@@ -78,24 +74,24 @@ class AccessTest(TvSite):
         user = app.call("Users/AuthenticateWithQuickConnect", "POST", asked)["User"]
         self.assertEqual((user["Name"], user["Policy"]["IsAdministrator"]), ("Mia", False))
         app.call("Users/AuthenticateWithQuickConnect", "POST", asked, 401)
-        self.assertRegex(self.home.pc.run("app-password", "ls"), r"Den TV .*for Mia.* until")
+        self.assertRegex(self.home.run("app-password", "ls"), r"Den TV .*for Mia.* until")
 
     def test_the_codes_of_apps_and_browsers_do_not_mix(self):
-        app, page = self.stranger(), {"Hearth-Page": "1", "Content-Type": "application/json"}
+        app, page = self.home.stranger(), {"Hearth-Page": "1", "Content-Type": "application/json"}
         asked = app.call("QuickConnect/Initiate", "POST")
-        self.home.call("logins/approve", "POST", {"code": asked["Code"], "owner": True})
+        self.home.call("POST", "logins/approve", {"code": asked["Code"], "owner": True})
         answer = app.fetch("/api/v1/session", "POST", {"request": asked["Secret"][6:]}, **page)
         self.assertEqual(answer[0], 401)
         browser = json.loads(app.fetch("/api/v1/session/requests", "POST", {}, **page)[2])
         wish = {"code": browser["code"], "owner": True}
-        self.home.call("logins/approve", "POST", {**wish, "expiresInS": 60}, 400)
-        self.home.call("logins/approve", "POST", wish)
+        self.home.call("POST", "logins/approve", {**wish, "expiresInS": 60}, 400)
+        self.home.call("POST", "logins/approve", wish)
         app.call("Users/AuthenticateWithQuickConnect", "POST",
                  {"Secret": browser["code"] + browser["request"]}, 401)
 
     def test_a_typed_password_gives_a_token_that_holds_in_each_of_its_places(self):
-        made = self.home.call("app-passwords", "POST", {"name": "Typed", "owner": True})
-        app = self.stranger()
+        made = self.home.call("POST", "app-passwords", {"name": "Typed", "owner": True})
+        app = self.home.stranger()
         app.call("Users/AuthenticateByName", "POST", {"Username": made["user"], "Pw": ""}, 401)
         token = app.call("users/authenticatebyname", "POST", {
             "username": made["user"], "pw": made["password"].capitalize() + " "})["AccessToken"]
@@ -118,7 +114,7 @@ class AccessTest(TvSite):
         app = self.home.app(person="Ben")
         ids = app.ids()
         for path in (f"Videos/{ids['The Ferry']}/stream", f"Items/{ids['Harbour']}/Images/Primary"):
-            self.home.start()
+            self.home.up()
             self.assertEqual(app.fetch(f"/{path}")[0], 200)
         self.assertEqual(app.ids(), ids)
 
@@ -147,16 +143,16 @@ class AccessTest(TvSite):
         self.assertIn(app.fetch(f"/Videos/{former}/stream")[0], REFUSED)
 
     def test_what_was_approved_in_the_lan_holds_only_there(self):
-        app, outside = self.home.app(in_lan=True), self.stranger()
+        app, outside = self.home.app(in_lan=True), self.home.stranger()
         url, outside.token = f"/Videos/{app.ids()['Zoo']}/stream", app.token
         self.assertEqual(app.fetch(url)[0], 200)
         self.assertIn(outside.fetch(url)[0], REFUSED)
         outside.call("UserViews", status=401)
 
     def test_a_stay_ends_by_itself(self):
-        app = self.stranger()
+        app = self.home.stranger()
         asked = app.call("QuickConnect/Initiate", "POST")
-        self.home.call("logins/approve", "POST",
+        self.home.call("POST", "logins/approve",
                        {"code": asked["Code"], "owner": True, "expiresInS": 1})
         wait_for("the end", lambda: app.fetch(
             f"/QuickConnect/Connect?secret={asked['Secret']}")[0] == 401)
@@ -170,7 +166,7 @@ class AccessTest(TvSite):
         with contextlib.closing(http.client.HTTPConnection("127.0.0.1", app.port, PATIENCE)) as tv:
             tv.request("GET", url)
             stream = tv.getresponse()
-            self.home.call(f"app-passwords/{app.grant['id']}", "DELETE")
+            self.home.call("DELETE", f"app-passwords/{app.grant['id']}")
             self.assertIn(app.fetch(url)[0], REFUSED)
             app.call("UserViews", status=401)
             with contextlib.suppress(ConnectionError):
@@ -178,8 +174,8 @@ class AccessTest(TvSite):
             self.assertGreater(stream.length, 0)
 
     def test_wrong_ids_are_paced_and_missing_pictures_are_not(self):
-        self.home.start()
-        self.addCleanup(self.home.start)
+        self.home.up()
+        self.addCleanup(self.home.up)
         app = self.home.app()
         film = app.ids()["Zoo"]
         self.assertEqual({app.fetch(f"/Items/{film}/Images/Logo")[0] for _ in range(30)}, {404})
@@ -194,13 +190,11 @@ class AccessTest(TvSite):
             app.fetch(f"/Videos/{ids[name]}/stream")
             app.call(f"Videos/{ids[name]}/Trickplay/320/0.jpg", status=404)
         app.call("Artists/Ann", status=404)
-        log = self.home.pc.said("get /artists").string
+        log = self.home.said("get /artists").string
         self.assertEqual(re.findall(r'"route":"(.*?)"', log),
                          ["get /videos/*/trickplay/*/*", "get /artists/*"])
         self.assertFalse([secret for secret in (*ids.values(), app.token[32:]) if secret in log])
-        admin = json.loads(self.home.pc.operate("node", "status", "--json"))["admin"]
-        metrics = plain_request(urllib.parse.urlsplit(f"//{admin}").port, "/metrics", {})[2]
-        self.assertIn(b'reason="jellyfin_route_unknown"} 3', metrics)
+        self.assertIn('reason="jellyfin_route_unknown"} 3', self.home.admin("/metrics"))
 
 
 if __name__ == "__main__":

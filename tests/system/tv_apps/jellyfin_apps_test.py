@@ -9,15 +9,13 @@ import urllib.parse
 import uuid
 
 from ffmpeg_tools import output_of
-from tv_apps.tv_site import HOST, PROFILE, SECOND, TvApp, TvSite
-
-FILMS, EPISODES = ["The Ferry", "Old Mill", "Zoo"], ["Pilot", "Fog", "Ice", "End"]
+from tv_apps.tv_site import EPISODES, FILMS, PROFILE, SECOND, TvSite
 
 
 class AppsTest(TvSite):
     def sign_in(self, *open_paths):
         for path in open_paths:
-            TvApp(self.home.public, HOST).call(path)
+            self.home.stranger().call(path)
         self.app = self.home.app(person=uuid.uuid4().hex)
         self.ids = {name.split()[-1]: each for name, each in self.app.ids().items()}
         self.ids.update(season=self.get("Items/{Pilot}")["SeasonId"],

@@ -27,8 +27,7 @@ class DataTest(TvSite):
         self.ferry = self.ids["The Ferry"]
 
     def source(self, profile: dict[str, Any] = PROFILE) -> Any:
-        return self.app.call(f"Items/{self.ferry}/PlaybackInfo", "POST",
-                             {"DeviceProfile": profile})["MediaSources"][0]
+        return self.app.source(self.ferry, profile)
 
     def tracks_after(self, *reports: tuple[int, int], film: str = "") -> tuple[int, int]:
         session = {"ItemId": film or self.ferry, "PlaySessionId": uuid.uuid4().hex}
@@ -41,9 +40,9 @@ class DataTest(TvSite):
 
     def test_a_roku_is_told_the_language_of_the_web_app(self) -> None:
         self.become(self.home.app())
-        self.addCleanup(self.home.call, "languages", "PUT", {})
+        self.addCleanup(self.home.call, "PUT", "languages", {})
         self.assertTrue(self.app.call("Users/Me")["Configuration"]["PlayDefaultAudioTrack"])
-        self.home.call("languages", "PUT", {"sound": "de"})
+        self.home.call("PUT", "languages", {"sound": "de"})
         told = self.app.call("Users/Me")["Configuration"]
         self.assertEqual((told["PlayDefaultAudioTrack"], told["AudioLanguagePreference"]),
                          (False, self.source()["MediaStreams"][GERMAN]["Language"]))
@@ -115,7 +114,7 @@ class DataTest(TvSite):
         self.home.rescan()
         make(self.home.media / "Private/Newest (2020).mp4", ["color=s=64x64:d=9"], H264)
         self.home.rescan()
-        self.home.call("persons", "POST",
+        self.home.call("POST", "persons",
                        {"name": "Bo", "folders": [self.home.item("Blue")["parent"]]})
         child = self.home.app(person="Bo")
         picture = probe(child.fetch(f"/Items/{child.ids()['Films']}/Images/Primary")[2])["video"]
@@ -142,7 +141,7 @@ class DataTest(TvSite):
         self.assertEqual(marks["PlaybackPositionTicks"], 30 * SECOND)
 
     def entries(self, playlist: str) -> list[str]:
-        return [each["title"] for each in self.home.call(f"items?parent={playlist}")["items"]]
+        return [each["title"] for each in self.home.page.items(f"parent={playlist}")]
 
     def test_an_app_edits_a_list_that_our_app_shows(self) -> None:
         self.become(self.home.app())
@@ -162,7 +161,7 @@ class DataTest(TvSite):
         self.assertEqual(self.app.call(f"Playlists/{made}"),
                          {"OpenAccess": True, "Shares": [], "ItemIds": [entry]})
         self.assertEqual(self.home.item("Later", "playlists")["id"], own)
-        self.home.start()
+        self.home.up()
         self.assertTrue(self.app.call(f"Items/{made}")["CanDelete"])
         self.app.call(f"Items/{made}", "DELETE", status=204)
         self.app.call(f"Items/{made}", status=404)
@@ -171,7 +170,7 @@ class DataTest(TvSite):
         make(self.home.media / "Beach.jpg", ["color=s=640x480"], "-frames 1")
         self.home.rescan()
         entries = [self.home.item("Beach", "photos")["id"], self.home.item("Zoo")["id"]]
-        own = self.home.call("playlists", "POST", {"name": "Both", "items": entries})["id"]
+        own = self.home.call("POST", "playlists", {"name": "Both", "items": entries})["id"]
         self.become(self.home.app())
         self.app.call(f"Playlists/{self.ids['Both']}/Items", "DELETE", entryIds=self.ids["Zoo"])
         self.assertEqual(self.entries(own), ["Beach"])
@@ -185,9 +184,9 @@ class DataTest(TvSite):
         self.assertEqual(self.app.ids(), self.ids)
 
     def test_a_playlist_with_a_live_link_is_left_alone(self) -> None:
-        own = self.home.call("playlists", "POST", {"name": "Given", "items": [
+        own = self.home.call("POST", "playlists", {"name": "Given", "items": [
             self.home.item("Tide", "tracks")["id"]]})["id"]
-        link = self.home.call("links", "POST", {"item": own})
+        link = self.home.call("POST", "links", {"item": own})
         self.become(self.home.app())
         path, tide = f"Playlists/{self.ids['Given']}", self.ids["Tide"]
         self.assertFalse(self.app.call(f"{path}/Users/me")["CanEdit"])
@@ -197,19 +196,19 @@ class DataTest(TvSite):
         for body in ({"Name": "Mine"}, {"Ids": [self.ferry]}):
             self.app.call(path, "POST", body, 403)
         self.assertEqual(self.entries(own), ["Tide"])
-        self.home.call(f"links/{link['id']}", "DELETE")
+        self.home.call("DELETE", f"links/{link['id']}")
         self.assertTrue(self.app.call(f"{path}/Users/me")["CanEdit"])
         self.app.call(f"{path}/Items", "POST", ids=self.ferry)
 
     def test_so_is_one_that_the_rules_of_a_linked_playlist_name(self) -> None:
         def smart(name: str, *named: str) -> str:
             rules = {"any": [{"inPlaylist": {"name": each}} for each in named]}
-            return str(self.home.call("playlists", "POST", {"name": name, "rules": rules})["id"])
+            return str(self.home.call("POST", "playlists", {"name": name, "rules": rules})["id"])
 
         for name in ("Source", "Free"):
-            self.home.call("playlists", "POST", {"name": name, "items": []})
+            self.home.call("POST", "playlists", {"name": name, "items": []})
         smart("Middle", "Source", "Not yet")
-        self.home.call("links", "POST", {"item": smart("Top", "Middle")})
+        self.home.call("POST", "links", {"item": smart("Top", "Middle")})
         self.become(self.home.app())
         song = self.ids["Tide"]
         self.app.call(f"Playlists/{self.ids['Source']}/Items", "POST", status=403, ids=song)
@@ -223,23 +222,23 @@ class DataTest(TvSite):
         wish = usual | {"SortBy": "DateCreated", "CustomPrefs": {"PosterSize": "LARGE"}}
         self.app.call(path, "POST", wish, 204, **query)
         self.app.call(path, "POST", usual | {"CustomPrefs": {"a": "x" * 140_000}}, 429, **query)
-        self.home.start()
+        self.home.up()
         self.assertEqual(self.app.call(path, **query), wish)
         other = self.home.app()
         self.assertEqual(other.call(path, **query), usual)
-        file = self.home.pc.data / f"tv_apps/{self.app.grant['id']}.json"
+        file = self.home.data / f"tv_apps/{self.app.grant['id']}.json"
         other.call(path, "POST", wish)
         self.assertEqual(self.app.call(path, **query), wish)
         self.assertTrue(file.exists())
-        self.home.call(f"app-passwords/{self.app.grant['id']}", "DELETE")
+        self.home.call("DELETE", f"app-passwords/{self.app.grant['id']}")
         self.home.app().call(path, "POST", wish)
         wait_for("the removal", lambda: not file.exists())
 
     def test_a_newer_file_of_settings_is_not_overwritten(self) -> None:
-        file = self.home.pc.data / f"tv_apps/{self.app.grant['id']}.json"
+        file = self.home.data / f"tv_apps/{self.app.grant['id']}.json"
         file.parent.mkdir(exist_ok=True)
         file.write_text('{"version":2}')
-        self.home.start()
+        self.home.up()
         answer = self.app.fetch(f"/DisplayPreferences/a?ApiKey={self.app.token}", "POST", {})
         self.assertEqual((json.loads(answer[2])["code"], file.read_text()),
                          ("format_newer", '{"version":2}'))
@@ -263,12 +262,10 @@ class DataTest(TvSite):
 
     def test_the_stated_version_is_a_setting(self) -> None:
         for wrong in ("13", "13.0.x", "13..0"):
-            said = self.home.pc.attempt("home", "--standalone", "--jellyfin-version", wrong).stderr
+            said = self.home.attempt("home", "--standalone", "--jellyfin-version", wrong).stderr
             self.assertIn("give three numbers", said)
-        self.addCleanup(self.home.start)
-        self.addCleanup(setattr, self.home, "flags", self.home.flags)
-        self.home.flags = ("--jellyfin-version", "13.1.0")
-        self.home.start()
+        self.addCleanup(self.home.up)
+        self.home.up("--jellyfin-version", "13.1.0")
         self.assertEqual(self.app.call("System/Info/Public")["Version"], "13.1.0")
 
 

@@ -1,15 +1,12 @@
 """No filter of a Jellyfin app is ignored, and a download of a film in parts is whole."""
 
-import pathlib
 import random
-import shutil
-import tempfile
 import unittest
 import urllib.parse
 
 from ffmpeg_tools import make, probe, tone
 from suite import sweep
-from tv_apps.tv_site import H264, TvHome, make_library
+from tv_apps.tv_site import H264, TvSite, make_library
 
 AGES = {"G": 0, "PG": 10, "PG-13": 13, "R": 17, "NC-17": 18, "FSK 12": 12, "TV-MA": 17,
         "Adults": 18, "Not Rated": None}
@@ -49,15 +46,11 @@ NOTHING = {"tags": "x", "studios": "x", "studioIds": "0" * 32, "is4K": True, "is
            "minCriticRating": 1, "minWidth": 999, "artists": "Nobody", "seriesStatus": "Ended"}
 
 
-class FiltersTest(unittest.TestCase):
+class FiltersTest(TvSite):
     @classmethod
-    def setUpClass(cls):
-        work = pathlib.Path(tempfile.mkdtemp(prefix="hearth-tv-"))
-        cls.addClassCleanup(shutil.rmtree, work, ignore_errors=True)
-        cls.home = TvHome(work)
-        cls.addClassCleanup(cls.home.pc.stop)
-        media = make_library(cls.home.media)
-        film = make(work / "small.mkv", ["color=s=64x36:r=1:d=60"], H264).read_bytes()
+    def make_media(cls, media):
+        make_library(media)
+        film = make(cls.work / "small.mkv", ["color=s=64x36:r=1:d=60"], H264).read_bytes()
         (media / "Rated").mkdir()
         for year, rating in enumerate(AGES, 1995):
             (media / f"Rated/Film {year} ({year}).mkv").write_bytes(film + rating.encode())
@@ -69,7 +62,10 @@ class FiltersTest(unittest.TestCase):
             make(media / f"Long/Saga (1980)/Saga (1980) - part{part}.mkv",
                  [f"color=0x{part}00000:s=64x36:r=5:d=20", tone(300 * part, 20)],
                  f"{H264} -c:a aac")
-        cls.home.start()
+
+    @classmethod
+    def setUpClass(cls):
+        super().setUpClass()
         cls.app = cls.home.app()
         cls.ids = cls.app.ids()
 
@@ -129,7 +125,7 @@ class FiltersTest(unittest.TestCase):
                           for year in (2020, 2999)], [["Fog"], []])
 
     def test_a_download_of_a_film_in_two_parts_is_whole(self):
-        made = self.home.call("app-passwords", "POST", {"name": "Phone"})
+        made = self.home.call("POST", "app-passwords", {"name": "Phone"})
         subsonic = urllib.parse.urlencode({"u": made["user"], "p": made["password"], "v": "1.16.1",
                                            "c": "test", "id": self.home.item("Saga")["id"]})
         saga = self.ids["Saga"]
@@ -142,7 +138,7 @@ class FiltersTest(unittest.TestCase):
 
     def test_the_command_that_gets_one_part_names_the_other(self):
         first, second = (part["id"] for part in self.home.item("Saga")["parts"])
-        self.assertIn(second, self.home.pc.attempt("get", first, "-o", "part").stderr)
+        self.assertIn(second, self.home.attempt("get", first, "-o", "part").stderr)
 
 
 if __name__ == "__main__":

@@ -3,8 +3,6 @@
 import collections
 import pathlib
 import random
-import shutil
-import tempfile
 import unittest
 from collections.abc import Iterator
 from typing import Any
@@ -12,7 +10,7 @@ from typing import Any
 from access.family_site import make_song
 from ffmpeg_tools import make
 from suite import sweep
-from tv_apps.tv_site import H264, PROFILE, SECOND, TvApp, TvHome, make_library
+from tv_apps.tv_site import EPISODES, H264, PROFILE, SECOND, TvApp, TvSite, make_library
 
 GENRES, PEOPLE = ["Drama", "War", "Comedy"], ["Ann Lee", "Bo Ek", "Cy Ito"]
 ORDERS = ["SortName", "Name", "DateCreated", "ProductionYear", "Runtime", "Album", "AlbumArtist",
@@ -71,20 +69,20 @@ def pictures_of(item: dict[str, Any]) -> Iterator[str]:
         yield f"/Items/{item['Id']}/Images/{kind}?maxWidth=99"
 
 
-class ListsTest(unittest.TestCase):
-    home: TvHome
+class ListsTest(TvSite):
+    flags = ()
+    draw = random.Random(1)
     app: TvApp
     ids: dict[str, str]
 
     @classmethod
+    def make_media(cls, media: pathlib.Path) -> None:
+        add_drawn_items(make_library(media), cls.draw)
+
+    @classmethod
     def setUpClass(cls) -> None:
-        work, draw = pathlib.Path(tempfile.mkdtemp(prefix="hearth-tv-")), random.Random(1)
-        cls.addClassCleanup(shutil.rmtree, work, ignore_errors=True)
-        cls.home = TvHome(work)
-        cls.addClassCleanup(cls.home.pc.stop)
-        add_drawn_items(make_library(cls.home.media), draw)
-        cls.home.start()
-        cls.app = cls.home.app()
+        super().setUpClass()
+        cls.app, draw = cls.home.app(), cls.draw
         items = cls.app.call("Items", recursive=True)["Items"]
         for item in items:
             marks = {"IsFavorite": draw.random() < 0.4}
@@ -168,12 +166,11 @@ class ListsTest(unittest.TestCase):
             self.assertEqual(values, sorted(values), order)
 
     def test_episodes_have_their_series_genres_and_go_by_their_numbers(self) -> None:
-        episodes = ["Pilot", "Fog", "Ice", "End"]
         for genres in ("Drama", "Drama|War"):
-            self.assertLessEqual(set(episodes),
+            self.assertLessEqual(set(EPISODES),
                                  set(self.app.names(includeItemTypes="Episode", genres=genres)))
         self.assertEqual(self.app.names(f"Shows/{self.ids['Harbour']}/Episodes", sortBy="SortName",
-                                        sortOrder="Descending"), episodes[::-1])
+                                        sortOrder="Descending"), EPISODES[::-1])
 
     def test_an_artist_or_a_genre_gives_only_its_own_songs(self) -> None:
         ann = self.ids["Ann"]
@@ -230,9 +227,9 @@ class ListsTest(unittest.TestCase):
             "MusicAlbum", "Audio", "Playlist", "Person", "Genre", "MusicGenre", "Year"})
 
     def test_every_id_and_url_opens_for_a_child_and_none_leads_elsewhere(self) -> None:
-        (kids,) = (each for each in self.home.call("search?q=Kids")["items"]
+        (kids,) = (each for each in self.home.call("GET", "search?q=Kids")["items"]
                    if each["title"] == "Kids")
-        self.home.call("persons", "POST", {"name": "Mia", "folders": [kids["id"]]})
+        self.home.call("POST", "persons", {"name": "Mia", "folders": [kids["id"]]})
         names = self.walk(self.home.app(person="Mia"))
         self.assertEqual((names["Series"], names["MusicAlbum"], "Zoo" in names["Movie"]),
                          ({"Harbour", "Moor"}, {"Hits"}, False))

@@ -6,9 +6,7 @@ import uuid
 
 from ffmpeg_tools import make, output_of, pitch_of, probe, samples_of, tone
 from library.films.picture_subtitles import write_pgs
-from tv_apps.tv_site import FERRY, PROFILE, SECOND, TvSite
-
-FILMS, EPISODES = ["The Ferry", "Old Mill", "Zoo"], ["Pilot", "Fog", "Ice", "End"]
+from tv_apps.tv_site import EPISODES, FERRY, FILMS, PROFILE, SECOND, TvSite
 
 
 def condition(text):
@@ -27,8 +25,7 @@ class JellyfinTest(TvSite):
         self.ids = self.app.ids()
 
     def source(self, name, profile=PROFILE, **options):
-        return self.app.call(f"Items/{self.ids[name]}/PlaybackInfo", "POST",
-                             {"DeviceProfile": profile, **options})["MediaSources"][0]
+        return self.app.source(self.ids[name], profile, **options)
 
     def played(self, url):
         return output_of(["ffmpeg", "-v", "error", "-i", f"http://127.0.0.1:{self.app.port}{url}",
@@ -114,7 +111,7 @@ class JellyfinTest(TvSite):
         make(self.home.media / "Beach.jpg", ["color=s=640x480"], "-frames 1")
         self.home.rescan()
         photo = self.home.item("Beach", "photos")["id"]
-        self.home.call("playlists", "POST", {"name": "Summer", "items": [photo]})
+        self.home.call("POST", "playlists", {"name": "Summer", "items": [photo]})
         self.assertEqual(self.home.app().names(includeItemTypes="Playlist", nameStartsWith="S"), [])
 
     def test_the_menus_of_filters_have_the_librarys_values(self):
@@ -170,7 +167,7 @@ class JellyfinTest(TvSite):
         self.assertEqual(names(parentId=self.ids["Shore"], sortBy="SortName"), songs)
         self.assertCountEqual(names(f"Items/{self.ids['Ann']}/InstantMix"), songs)
         entries = [self.home.item(song, "tracks")["id"] for song in songs[::-1]]
-        self.home.call("playlists", "POST", {"name": "Road", "items": entries})
+        self.home.call("POST", "playlists", {"name": "Road", "items": entries})
         owner = self.home.app()
         self.assertEqual(owner.names(f"Playlists/{owner.ids()['Road']}/Items"), songs[::-1])
         self.assertEqual(names("UserViews"), ["Films", "Series", "Music"])
@@ -291,7 +288,7 @@ class JellyfinTest(TvSite):
         self.report("The Ferry", "/Progress", 7, IsPaused=True)
         film = self.home.item("The Ferry", "resume")
         self.assertEqual(film["positionMs"], 7000)
-        self.home.call(f"items/{film['id']}/position", "PUT", {"positionMs": 33_000})
+        self.home.call("PUT", f"items/{film['id']}/position", {"positionMs": 33_000})
         (listed,) = self.app.call("UserItems/Resume", mediaTypes="Video")["Items"]
         self.assertEqual(listed["UserData"]["PlaybackPositionTicks"], 33 * SECOND)
         self.assertEqual(self.app.names("UserItems/Resume", mediaTypes="Audio"), [])

@@ -1,61 +1,39 @@
 """A home that converts too slowly takes cheaper settings, then a smaller version, and says so."""
 
-import http.client
 import itertools
 import json
-import pathlib
 import re
-import tempfile
 import unittest
-import urllib.parse
 
 from ffmpeg_tools import decode, make
 from harness import plain_request
+from library.films.film_streams import playlist_urls
 from outputs.screen_site import Page
-from suite import PATIENCE
 from tv_apps.slow_home import slow_ffmpeg
-from tv_apps.tv_site import HOST, PROFILE, TvHome
+from tv_apps.tv_site import TvSite
 
 HDR_PLAYER = {"hdr": True, "codecs": [{"codec": "h264", "profiles": ["high 10"]}]}
 
 
-class PublicAddress:
-    """What the page of a screen needs."""
-
-    def __init__(self, port):
-        self.port = port
-
-    def open(self, url, _headers=None, method="GET", body=None):
-        connection = http.client.HTTPConnection("127.0.0.1", self.port, PATIENCE)
-        connection.request(method, url, body and json.dumps(body),
-                           {"Host": HOST, "Connection": "close"})
-        return connection.getresponse()
-
-    def json(self, *arguments, **more):
-        with self.open(*arguments, **more) as answer:
-            return json.loads(answer.read() or "null")
-
-    status = json
-
-
-class SlowConversionTest(unittest.TestCase):
+class SlowConversionTest(TvSite):
     @classmethod
     def setUpClass(cls):
-        work = pathlib.Path(cls.enterClassContext(tempfile.TemporaryDirectory(prefix="hearth-")))
-        cls.home = TvHome(work, "--log-level", "debug", *slow_ffmpeg(work, 0.7))
-        cls.addClassCleanup(cls.home.pc.stop)
+        cls.flags += slow_ffmpeg(cls.work, 0.7)
+        super().setUpClass()
+
+    @staticmethod
+    def make_media(media):
         for name, size in (("1080p", "128x72"), ("480p", "64x36")):
-            make(cls.home.media / f"Mill (1990)/Mill (1990) - {name}.avi",
+            make(media / f"Mill (1990)/Mill (1990) - {name}.avi",
                  [f"testsrc2=s={size}:r=25:d=120"], "-c:v mpeg4 -g 100")
-        make(cls.home.media / "Sun (2020).mkv", ["testsrc2=s=640x360:d=1,noise=alls=40:allf=t"],
+        make(media / "Sun (2020).mkv", ["testsrc2=s=640x360:d=1,noise=alls=40:allf=t"],
              "-preset ultrafast -pix_fmt yuv420p10le -color_trc smpte2084 -colorspace bt2020nc"
              " -color_primaries bt2020")
-        (cls.home.media / "Sun (2020).en.srt").write_text("1\n00:00:00,100 --> 00:00:00,900\nHi\n")
-        cls.home.start()
+        (media / "Sun (2020).en.srt").write_text("1\n00:00:00,100 --> 00:00:00,900\nHi\n")
 
     def plan(self, title, query="", status=None, **wish):
-        return self.home.call(f"items/{self.home.item(title)['id']}/playback{query}", "POST", wish,
-                              status)
+        path = f"items/{self.home.item(title)['id']}/playback{query}"
+        return self.home.call("POST", path, wish, status)
 
     def get(self, url):
         status, _, body = plain_request(self.home.port, url[url.index("/media/"):], {})
@@ -63,30 +41,21 @@ class SlowConversionTest(unittest.TestCase):
         return body
 
     def entries(self, url):
-        return [urllib.parse.urljoin(url, line) for line in self.get(url).decode().splitlines()
-                if line[0] != "#"]
+        return playlist_urls(self.get, url)
 
     def width_for_tv_app(self):
         app = self.home.app()
         film = app.ids()["Mill"]
-        info = app.call(f"Items/{film}/PlaybackInfo", "POST",
-                        {"MediaSourceId": film, "DeviceProfile": PROFILE})
+        url = app.source(film, MediaSourceId=film)["TranscodingUrl"]
         return next(each["MediaStreams"][0]["Width"]
-                    for each in app.call(f"Items/{film}")["MediaSources"]
-                    if each["Id"] in info["MediaSources"][0]["TranscodingUrl"])
+                    for each in app.call(f"Items/{film}")["MediaSources"] if each["Id"] in url)
 
     def url_for_screen(self):
-        def post(path, **body):
-            headers = {"Authorization": f"Bearer {self.home.token}",
-                       "Content-Type": "application/json"}
-            return json.loads(plain_request(self.home.port, f"/api/v1/{path}", headers, "POST",
-                                            json.dumps(body))[2])
-
-        with Page(PublicAddress(self.home.public)) as page:
-            screen = post("screens", code=page.code)["id"]
+        with Page(self.home.public) as page:
+            screen = self.home.page.call("POST", "screens", {"code": page.code}, None)["id"]
             page.start()
-            post(f"renderers/{screen}/play", home=self.home.base.split("/")[1],
-                 item=self.home.item("Mill")["id"])
+            self.home.page.call("POST", f"renderers/{screen}/play",
+                                {"home": self.home.id, "item": self.home.item("Mill")["id"]})
             return page.orders["track"]["url"]
 
     def test_a_copied_picture_leads_to_no_encoder(self):
@@ -121,7 +90,7 @@ class SlowConversionTest(unittest.TestCase):
             segments.append(self.get(url))
             if "conversionSpeedPercent" in self.plan("Mill", version=first["version"]):
                 break
-        log = self.home.pc.said("even with cheaper settings").string
+        log = self.home.said("even with cheaper settings").string
         presets = re.findall(r"-preset (\w+)", log)
         self.assertEqual((presets[0], presets[-1]), ("veryfast", "superfast"))
         # A player of fragmented MP4 keeps the parameter sets of the first segment.
@@ -136,7 +105,7 @@ class SlowConversionTest(unittest.TestCase):
         self.assertNotIn("conversionSpeedPercent", second)
         self.assertEqual(self.width_for_tv_app(), 64)
         self.assertIn(second["version"], self.url_for_screen())
-        report = self.home.pc.attempt("doctor", "--json", "--data", self.home.pc.data).stdout
+        report = self.home.attempt("doctor", "--json", "--data", self.home.data).stdout
         step = next(each for each in json.loads(report)["steps"] if each["step"] == "conversion")
         self.assertRegex(step["detail"], r"only \d\d? % of the speed")
         self.assertIn("smaller version", step["remedy"])

@@ -1,20 +1,16 @@
 """A standalone home with a LAN address and a public one, a library, and a Jellyfin app."""
 
 import json
-import pathlib
-import shutil
-import tempfile
-import unittest
 import urllib.parse
 
 from access.family_site import make_song
-from cluster import free_port, settle
 from ffmpeg_tools import make, tone
-from harness import Machine, plain_request
+from harness import Site, plain_request
+from outputs.proxied_home import HOST, ProxiedHome
 from tv_apps.sdk_types import check_answer
 
-HOST = "attic.test"
 SECOND = 10_000_000
+FILMS, EPISODES = ["The Ferry", "Old Mill", "Zoo"], ["Pilot", "Fog", "Ice", "End"]
 FERRY = "Kids/The Ferry (2001)/The Ferry (2001)"
 # The films are red, and blue from their 40th second.
 PICTURE = "color=red:s=160x90:r=5:d=60,drawbox=c=blue:t=fill:enable='gte(t,40)'"
@@ -87,64 +83,73 @@ class TvApp:
     def names(self, path="Items", **query):
         return [item["Name"] for item in self.call(path, **query)["Items"]]
 
+    def source(self, item, profile=PROFILE, **options):
+        """The first of the sources that the app is offered for playing an item."""
+        return self.call(f"Items/{item}/PlaybackInfo", "POST",
+                         {"DeviceProfile": profile, **options})["MediaSources"][0]
+
     def ids(self):
         items = self.call("Items", recursive=True)["Items"] + self.call("UserViews")["Items"]
         return {item["Name"]: item["Id"] for item in items}
 
 
-class TvHome:
-    def __init__(self, work, *flags):
-        self.pc, self.media, self.flags = Machine(work / "pc"), work / "media", flags
-        self.port, self.public = free_port(), free_port()
+class JellyfinHome(ProxiedHome):
+    """After `up`, its library has settled, and `lan` is the port of its LAN address."""
 
-    def start(self):
-        self.pc.stop()
-        self.pc.start("home", "--standalone", "--name", "Attic", "--media", self.media, "--lan",
-                      "lo", "--http", f"127.0.0.1:{self.port}", "--admin", "127.0.0.1:0",
-                      "--public-url", f"https://{HOST}", "--public-listen",
-                      f"127.0.0.1:{self.public}", *self.flags, until="node.ready")
-        self.token, self.base = (self.pc.data / "token").read_text().strip(), ""
-        self.lan = urllib.parse.urlsplit(self.call("lan")["url"]).port
-        self.base = f"homes/{self.call('homes')['homes'][0]['id']}/"
-        self.rescan()
+    def __init__(self, folder, *flags):
+        super().__init__(folder, "--name", "Attic", "--lan", "lo", *flags)
+        self.lan = None
 
-    def rescan(self):
-        run = self.call("rescan", "POST")["run"]
-        settle(lambda: self.call("scan"), gauge=self.pc.work_pending, run=run)
+    def up(self, *flags):
+        super().up(*flags).settle()
+        self.lan = urllib.parse.urlsplit(self.page.get("lan")["url"]).port
+        return self
 
-    def call(self, path, method="GET", body=None, status=None):
-        headers = {"Authorization": f"Bearer {self.token}", "Content-Type": "application/json"}
-        got, _, text = plain_request(self.port, f"/api/v1/{self.base}{path}", headers, method,
-                                     None if body is None else json.dumps(body))
-        assert got == status if status else got < 300, (path, got, text)
-        return json.loads(text or "null")
+    def rescan(self, *, gauge=True, tiles=False):
+        """The cases share a home that has served content, so its tiles would pause."""
+        return super().rescan(gauge=gauge, tiles=tiles)
 
     def item(self, title, view="films"):
-        return next(each for each in self.call(f"views/{view}")["items"] if each["title"] == title)
+        return next(each for each in self.view(view) if each["title"] == title)
 
-    def app(self, in_lan=False, **wish):
-        """An app that has signed in by a code. A person who is new sees everything."""
-        known = [each["name"] for each in self.call("persons")["persons"]]
-        if "person" not in wish and known:
-            wish["owner"] = True
-        elif "person" in wish and wish["person"] not in known:
-            self.call("persons", "POST", {"name": wish["person"], "everything": True})
-        app = TvApp(self.lan) if in_lan else TvApp(self.public, HOST)
+    def stranger(self):
+        """An app at the public address that has not signed in."""
+        return TvApp(self.public.port, HOST)
+
+    def app(self, in_lan=False, person=None):
+        """An app that has signed in by a code."""
+        app, holder = TvApp(self.lan) if in_lan else self.stranger(), self.holder(person)
         asked = app.call("QuickConnect/Initiate", "POST")
-        app.grant = self.call("logins/approve", "POST", {"code": asked["Code"], **wish})
+        app.grant = self.call("POST", "logins/approve", {"code": asked["Code"], **holder})
         app.token = app.call("Users/AuthenticateWithQuickConnect", "POST",
                              {"secret": asked["Secret"]})["AccessToken"]
         return app
 
 
-class TvSite(unittest.TestCase):
-    maxDiff = None
+class TvHome:
+    """A `JellyfinHome` under the names that the benchmark and the journey of TV apps use."""
+
+    def __init__(self, work, *flags):
+        self.pc = JellyfinHome(work, *flags)
+        self.media, self.port, self.item = self.pc.media, self.pc.port, self.pc.item
+
+    def start(self):
+        self.pc.up()
+        self.lan, self.base = self.pc.lan, f"{self.pc.base}/"
+
+    def call(self, path, method="GET", body=None):
+        return self.pc.call(method, path, body)
+
+
+class TvSite(Site):
+    """Its cases share `home`, whose library `make_media` writes."""
+
+    flags = ("--log-level", "debug")
+    make_media = staticmethod(make_library)
 
     @classmethod
     def setUpClass(cls):
-        cls.work = pathlib.Path(tempfile.mkdtemp(prefix="hearth-tv-"))
-        cls.addClassCleanup(shutil.rmtree, cls.work, ignore_errors=True)
-        cls.home = TvHome(cls.work, "--log-level", "debug")
-        cls.addClassCleanup(cls.home.pc.stop)
-        make_library(cls.home.media)
-        cls.home.start()
+        cls.home = JellyfinHome(cls.work, *cls.flags)
+        cls.addClassCleanup(cls.home.stop)
+        cls.make_media(cls.home.media)
+        cls.home.up()
