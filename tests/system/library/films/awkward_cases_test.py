@@ -2,10 +2,13 @@
 
 import dataclasses
 import itertools
+import pathlib
 import subprocess
+import tempfile
 import unittest
 
-from library.films.awkward_films import CASES, Film
+from ffmpeg_tools import output_of
+from library.films.awkward_films import CASES, Film, encode, film_of
 from library.films.awkward_site import APPLE, WAYS, AwkwardSite
 from library.films.film_padding import in_units
 from suite import long_only, sweep
@@ -18,8 +21,42 @@ def without_sound_packets(data):
                     if int.from_bytes(packet[1:3]) & 0x1FFF != SOUND_PID)
 
 
+class Parts(Film):
+    """Each of its jumps begins another file."""
+
+    @property
+    def file_name(self):
+        return f"{self.name} cd1.{self.container}"
+
+    def write(self, folder):
+        folder.mkdir(parents=True, exist_ok=True)
+        starts = [0, *(at for at, _ in self.jumps)]
+        with tempfile.TemporaryDirectory(prefix="hearth-") as work:
+            for part, span in enumerate(zip(starts, [*starts[1:], self.length], strict=True), 1):
+                (folder / f"{self.name} cd{part}.{self.container}").write_bytes(
+                    encode(self, *span, 0, pathlib.Path(work)))
+        return folder / self.file_name
+
+
+class Dubbed(Film):
+    """Its only sound is a file."""
+
+    def write(self, folder):
+        folder.mkdir(parents=True, exist_ok=True)
+        with tempfile.TemporaryDirectory(prefix="hearth-") as work:
+            output_of(["ffmpeg", "-v", "error", "-i", super().write(pathlib.Path(work)),
+                       "-an", "-c", "copy", folder / self.file_name,
+                       "-vn", "-c", "copy", folder / f"{self.name}.de.{self.sound}"])
+        return folder / self.file_name
+
+
 class KnownFilms(AwkwardSite):
-    films = tuple(CASES.values())
+    # A TV's seek in MP4 parts can miss its key frame, so the quick command has those.
+    in_several_files = (Parts("Reels", "mp4", sound="aac", jumps=((10, 0),)),
+                        *sweep((), (Dubbed("Dub"), Parts("Halves", jumps=((10, 0),)),
+                                    Parts("Clips", "m2ts", jumps=((6, 0), (14, 0))))))
+    trimmed, reordered = film_of(5254), film_of(5087)  # These seeds have found faults.
+    films = (*CASES.values(), *in_several_files, trimmed, reordered)
     ways = sweep(("player",), WAYS)
     mute = (Film("Mute", "ts", sound="", length=8),
             Film("LargeMute", "ts", sound="", length=8, is_large=True))
@@ -31,6 +68,21 @@ class KnownFilms(AwkwardSite):
             path = cls.paths[film] = dataclasses.replace(film, sound="aac").write(media)
             path.write_bytes(without_sound_packets(path.read_bytes()))
         return count + len(cls.mute)
+
+    def check_on_tv(self, film, player=None):
+        self.ways = sweep(("tv",), WAYS)
+        self.check(film, player)
+
+    def test_a_stream_shows_nothing_that_an_edit_list_hides(self):
+        self.check_on_tv(self.trimmed)
+
+    def test_a_stream_of_an_open_gop_in_mp4_begins_where_it_says(self):
+        self.check_on_tv(self.reordered)
+
+    def test_a_film_in_parts_or_with_a_sound_file_plays_in_step(self):
+        for film in self.in_several_files:
+            with self.subTest(film.name):
+                self.check_on_tv(film, "hlsUrl")
 
     def test_sound_that_starts_late_stays_late(self):
         for name in ("LateSound", "SlightlyLateSound"):
@@ -82,8 +134,7 @@ class PausesInCopiedSound(AwkwardSite):
         for film in self.films:
             with self.subTest(film.name):
                 self.check(film, "HLS with all codecs")
-                plan = self.json(f"{self.api}/items/{self.find(film)['id']}/playback", self.phone,
-                                 "POST", APPLE)
+                plan = self.plan(self.find(film), APPLE)
                 self.assertEqual(plan["sound"]["action"], "remux")
                 header, _, urls = self.playlist(plan["url"])
                 ended = subprocess.run(

@@ -51,7 +51,6 @@ class AwkwardSite(ScreenSite):
 
     def setUp(self):
         super().setUp()
-        self.api = f"/api/v1/homes/{self.home_id}"
         self.page, self.dlna = self.add_screen(), upnp.discover()
 
     def get(self, url):
@@ -61,8 +60,11 @@ class AwkwardSite(ScreenSite):
         return body
 
     def find(self, film):
-        found = self.json(f"{self.api}/search?q={film.name}&limit=500", self.phone)["items"]
+        found = self.library(f"search?q={film.name}&limit=500")["items"]
         return next(item for item in found if item.get("fileName") == film.file_name)
+
+    def plan(self, item, player):
+        return self.library(f"items/{item['id']}/playback", "POST", player)
 
     def playlist(self, url):
         """The header, the times between the segments, and their URLs, of the first variant."""
@@ -106,10 +108,8 @@ class AwkwardSite(ScreenSite):
         return fetched
 
     def fetch_for_player(self, film, item, name, chance):
-        url = item["hlsUrl"]
-        if player := HLS_PLAYERS[name]:
-            url = self.json(f"{self.api}/items/{item['id']}/playback", self.phone, "POST",
-                            player)["url"]
+        player = HLS_PLAYERS[name]
+        url = self.plan(item, player)["url"] if player else item["hlsUrl"]
         return self.fetch_hls(film, "player", name, url, chance)
 
     def fetch_for_screen(self, film, item, chance):

@@ -4,11 +4,10 @@ HEARTH_SEED is the first seed, and HEARTH_ROUNDS the number of seeds. `Generated
 """
 
 import os
-import pathlib
-import tempfile
 import unittest
 
 from ffmpeg_tools import output_of
+from harness import Site
 from library.films.awkward_check import decode_all, segment_faults
 from library.films.awkward_films import Film, film_of
 from library.films.awkward_site import FIRST_SEED, WAYS, AwkwardSite, file_faults
@@ -28,25 +27,13 @@ class GeneratedFilms(AwkwardSite):
                 self.check(film)
 
 
-class SeedsThatFailed(AwkwardSite):
-    trimmed, reordered = films = film_of(5254), film_of(5087)
-    ways = sweep(("tv",), WAYS)
-
-    def test_a_stream_shows_nothing_that_an_edit_list_hides(self):
-        self.check(self.trimmed)
-
-    def test_a_stream_of_an_open_gop_in_mp4_begins_where_it_says(self):
-        self.check(self.reordered)
-
-
-class TheChecker(unittest.TestCase):
+class TheChecker(Site):
     """It accepts a film's own file, and finds what is planted in it."""
 
     film = Film("Plain", sound="aac", length=6)
 
     @classmethod
     def setUpClass(cls):
-        cls.work = pathlib.Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
         cls.path = cls.film.write(cls.work)
 
     def faults_after(self, *changes):

@@ -17,8 +17,7 @@ class EveningTest(FamilySite):
         self.owner = self.phone()
 
     def get(self, path, phone=None):
-        phone = phone or self.owner
-        return phone.call("GET", f"{phone.home}/{path}")
+        return (phone or self.owner).at_home("GET", path)
 
     def listed(self, view, phone=None, **query):
         return self.get(f"views/{view}?{urllib.parse.urlencode(query)}", phone)["items"]
@@ -58,8 +57,7 @@ class EveningTest(FamilySite):
         child = self.phone("--person", "Kim")
         self.assertEqual(len(self.listed("films", child, unwatched="true")), 3)
         for query in ("albums?genre=Drama", "films?unwatched=maybe", "films?genre=" + "x" * 300):
-            self.assertEqual(self.owner.send("GET", f"/api/v1/{self.owner.home}/views/{query}")[0],
-                             400, query)
+            self.owner.at_home("GET", f"views/{query}", status=400)
         put(self.media / "Films/Sand (2012).nfo", "<movie><genre>Drama</genre></movie>")
         wait_for("the new genre", lambda: len(self.listed("films", genre="Drama")) == 3, pause=0.3)
 
@@ -95,7 +93,7 @@ class EveningTest(FamilySite):
 
     def through_link(self, root, wanted):
         wish = {"item": root["id"], "originals": True}
-        link = self.owner.call("POST", f"{self.owner.home}/links", wish)
+        link = self.owner.at_home("POST", "links", wish)
         return lan_phone().call("GET", f"shared/{link['url'].rsplit('/', 1)[1]}/items/{wanted}")
 
     def test_motion_photos_play_like_live_photos(self):

@@ -10,6 +10,7 @@ import zipfile
 from access.family_site import FamilySite, ffmpeg, titles
 from cluster import wait_for
 from ffmpeg_tools import decode, pitch_of, probe, samples_of, tone
+from library.films.film_streams import playlist_urls
 from outputs.friends_lan import ORIGIN
 from suite import long_only, sweep
 
@@ -35,7 +36,6 @@ class FilmCardsTest(FamilySite):
     def start(self):
         super().start()
         self.owner = self.phone()
-        self.home = json.loads(self.get("/api/v1/homes"))["homes"][0]["id"]
 
     def get(self, url):
         status, _, body = self.owner.send("GET", urllib.parse.urljoin(ORIGIN, url))
@@ -43,17 +43,17 @@ class FilmCardsTest(FamilySite):
         return body
 
     def films(self):
-        return json.loads(self.get(f"/api/v1/homes/{self.home}/views/films"))["items"]
+        return self.owner.at_home("GET", "views/films")["items"]
 
     def plan(self, film, phone=None, **choices):
-        url = f"{ORIGIN}/api/v1/homes/{self.home}/items/{film['id']}/playback"
+        url = f"/api/v1/{self.owner.home}/items/{film['id']}/playback"
         return json.loads((phone or self.owner).send("POST", url, {**BROWSER, **choices})[2])
 
     def segments(self, url, first=0):
-        names = [line for line in self.get(url).decode().splitlines() if line[:1] not in "#"]
-        if ".m3u8" in names[0]:
-            return self.segments(urllib.parse.urljoin(url, names[0]), first)
-        return b"".join(self.get(urllib.parse.urljoin(url, name)) for name in names[first:])
+        urls = playlist_urls(self.get, url)
+        if ".m3u8" in urls[0]:
+            return self.segments(urls[0], first)
+        return b"".join(map(self.get, urls[first:]))
 
     def pitches(self, stream, step_s=6):
         """The tone in the middle of every `step_s` seconds."""
@@ -85,13 +85,13 @@ class FilmCardsTest(FamilySite):
         large = self.plan(self.films()[0])["version"]
         self.pc.run("person", "add", "Ben", "--folder", "HD")
         ben = self.phone("--person", "Ben")
-        (film,) = ben.call("GET", f"{ben.home}/views/films")["items"]
+        (film,) = ben.at_home("GET", "views/films")["items"]
         self.assertNotIn(large, json.dumps([film, self.plan(film, ben)]))
         self.assertEqual(self.plan(film, ben, version=large)["status"], 400)
         (self.media / "UHD").rename(self.media / "HD/More")
         self.rescan()
-        self.assertEqual(self.plan(ben.call("GET", f"{ben.home}/views/films")["items"][0],
-                                   ben)["version"], large)
+        self.assertEqual(self.plan(ben.at_home("GET", "views/films")["items"][0], ben)["version"],
+                         large)
 
     def test_parts_play_as_one_film(self):
         for disc, pitch in ((1, 400), (2, 800)):
@@ -136,7 +136,7 @@ class FilmCardsTest(FamilySite):
             self.film(f"Short Day (2005) part{disc}.mkv", pitch)
         self.start()
         (film,) = self.films()
-        link = self.owner.call("POST", f"{self.owner.home}/links", {"item": film["id"]})
+        link = self.owner.at_home("POST", "links", {"item": film["id"]})
         shared = f"/api/v1/shared/{link['url'].rsplit('/', 1)[1]}/items"
         first, second = (json.loads(self.get(f"{shared}/{each['id']}")) for each in film["parts"])
         self.assertEqual(self.pitches(self.get(first["transcodeUrl"])), [400, 800])
@@ -180,11 +180,11 @@ class FilmCardsTest(FamilySite):
             self.assertEqual(self.pitches(self.segments(url)), [800, 1200])
             late = self.get(f"{film['transcodeUrl']}?sound={sound}&startMs=4000")
             self.assertEqual(self.pitches(late, 2)[:3], [800, 1200, 1200])
-        self.owner.send("PUT", f"{ORIGIN}/api/v1/homes/{self.home}/languages", {"sound": "de"})
+        self.owner.at_home("PUT", "languages", {"sound": "de"})
         self.assertEqual(self.plan(film)["sound"]["track"], 2)
 
     def queue(self, item, query=""):
-        answer = json.loads(self.get(f"/api/v1/homes/{self.home}/items/{item}/queue{query}"))
+        answer = self.owner.at_home("GET", f"items/{item}/queue{query}")
         return [each["fileName"] for each in answer["items"][answer["index"]:]]
 
     def test_a_playing_film_goes_on_with_a_replaced_sound_file(self):
@@ -192,9 +192,7 @@ class FilmCardsTest(FamilySite):
         dub = self.media / "Low Tide (2015).de.ac3"
         ffmpeg(dub, "-f", "lavfi", "-i", tone(800, 16))
         self.start()
-        url = self.films()[0]["hlsUrl"] + "?sound=1"
-        first, second, *_ = (urllib.parse.urljoin(url, line)
-                             for line in self.get(url).decode().splitlines() if line[0] != "#")
+        first, second, *_ = playlist_urls(self.get, self.films()[0]["hlsUrl"] + "?sound=1")
         self.assertEqual(self.pitches(self.get(first), 2)[0], 800)
         ffmpeg(dub, "-f", "lavfi", "-i", tone(1200, 16))
         self.rescan()
@@ -214,7 +212,7 @@ class FilmCardsTest(FamilySite):
         self.assertEqual(self.queue(second["parent"], f"?from={second['id']}"), rest)
         self.assertEqual(self.queue(second["parts"][1]["id"]), ["S01E02 part2.mkv"])
         self.assertEqual(self.queue(self.view("playlists")[0]["id"]), ["S01E02 part1.mkv"])
-        season = json.loads(self.get(f"/api/v1/homes/{self.home}/items/{first['seasonId']}"))
+        season = self.owner.at_home("GET", f"items/{first['seasonId']}")
         with zipfile.ZipFile(io.BytesIO(self.get(season["zipUrl"]))) as archive:
             self.assertIn("Season 1/S01E02 part2.mkv", archive.namelist())
 
@@ -225,9 +223,8 @@ class FilmCardsTest(FamilySite):
         made = self.ask("app-password", "create", "App")
         url = (f"{ORIGIN}/rest/hls.m3u8?u={made['user']}&p={made['password']}&c=test&v=1.16.1"
                f"&id={self.films()[0]['id']}&bitRate=300&bitRate=8000")
-        variants = [line for line in self.get(url).decode().splitlines() if line[0] != "#"]
-        self.assertEqual([self.pitches(self.segments(urllib.parse.urljoin(url, each)), 2)
-                          for each in variants], [[400], [400]])
+        self.assertEqual([self.pitches(self.segments(variant), 2)
+                          for variant in playlist_urls(self.get, url)], [[400], [400]])
 
 
 if __name__ == "__main__":

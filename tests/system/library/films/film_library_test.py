@@ -6,6 +6,7 @@ import unittest
 from access.family_site import FamilySite, ffmpeg, titles
 from cluster import wait_for
 from library.catalogue.media_bytes import tiff, with_app1
+from library.films.evening_library import put
 
 FILM = "Red Desert/Red.Desert.2021.1080p.BluRay.x264.AC3-GRP"
 SERIES = "Harbour Lights (2020)"
@@ -27,15 +28,13 @@ class FilmLibraryTest(FamilySite):
 
     def put(self, name, content=None):
         path = self.media / name
-        path.parent.mkdir(parents=True, exist_ok=True)
-        content = self.samples[path.suffix] if content is None else content
-        path.write_bytes(content.encode() if isinstance(content, str) else content)
+        put(path, self.samples[path.suffix] if content is None else content)
 
     def dated(self, tag, time):
         return with_app1(self.samples[".jpg"], b"Exif\0\0" + tiff({tag: time.encode()}))
 
     def children(self, item):
-        return self.ask("library", "ls", item["id"])["items"]
+        return self.at_home("GET", f"items?parent={item['id']}")["items"]
 
     def expect(self, view, field, value):
         wait_for(value, lambda: self.view(view)[0].get(field) == value, pause=0.3)

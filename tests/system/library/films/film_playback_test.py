@@ -4,16 +4,15 @@ import itertools
 import json
 import random
 import re
-import subprocess
-import tempfile
 import unittest
 import urllib.parse
 from pathlib import Path
 
 from cluster import Cluster, wait_for
-from ffmpeg_tools import decode, make, output_of, pitch_of, probe, samples_of, tone
+from ffmpeg_tools import make, output_of, pitch_of, probe, samples_of, tone
+from harness import Site
 from library.films.awkward_check import without_copied_keys
-from library.films.film_streams import BROWSER, colours, remux
+from library.films.film_streams import BROWSER, colours, ffmpeg_children, frame_sums, remux
 from library.films.picture_subtitles import write_pgs
 from suite import long_only, sweep
 
@@ -22,7 +21,6 @@ SAFARI = {"mimes": ["video/mp4"], "hlsCodecs": ["hevc", "ac3"], "hdr": True, "hl
                      {"codec": "ac3"}]}
 SECONDS, RATE = 26, 24
 FIRST_TIMESTAMP_S = 1.4
-FRAME_SUMS = "-an -fps_mode passthrough -f framecrc"
 # White, and a pure red, at the 203 cd/m² of ITU-R BT.2408.
 BARS = ("color=white:s=160x90:d=1,drawbox=x=80:c=red:t=fill,format=gbrp,"
         "zscale=tin=bt709:pin=bt709:t={0}:p=bt2020:m=bt2020nc:r=tv:npl=203,format=yuv420p10le")
@@ -95,28 +93,22 @@ def make_library(folder, work):
     return 16 + len(SUBTITLED)
 
 
-def frame_sums(framecrc):
-    return [line.split()[-1] for line in framecrc.decode().splitlines() if line[0] != "#"]
-
-
 def shown(data):
     """For each frame, whether it has the bar of `write_pgs`."""
     return [cells[27][0] > 200 for cells in colours(data, 8, 4)]
 
 
-class FilmPlaybackTest(unittest.TestCase):
+class FilmPlaybackTest(Site):
     @classmethod
     def setUpClass(cls):
-        work = Path(cls.enterClassContext(tempfile.TemporaryDirectory(prefix="hearth-")))
-        cls.folder = work / "Videos"
-        count = make_library(cls.folder, work)
+        cls.folder = cls.work / "Videos"
+        count = make_library(cls.folder, cls.work)
         cls.cluster = Cluster([cls.folder], regions="eu")
         cls.addClassCleanup(cls.cluster.close)
         cls.cluster.start().scanned(count)
         cls.home = f"/api/v1/homes/{cls.cluster.home()['id']}"
         cls.items = {item["fileName"].split(".")[0]: item for item in cls.cluster.media_items()}
-        cls.sums = frame_sums(output_of(["ffmpeg", "-i", cls.folder / "two.mkv",
-                                         *FRAME_SUMS.split(), "-"]))
+        cls.sums = frame_sums((cls.folder / "two.mkv").read_bytes())
 
     def send(self, method, path, body, expected=200):
         headers = {"Authorization": f"Bearer {self.cluster.token}",
@@ -176,8 +168,7 @@ class FilmPlaybackTest(unittest.TestCase):
             with self.subTest(name):
                 film = self.whole(self.items[name]["hlsUrl"])
                 found = probe(film)
-                frames = zip(found["video"]["times"], frame_sums(decode(film, FRAME_SUMS)),
-                             strict=True)
+                frames = zip(found["video"]["times"], frame_sums(film), strict=True)
                 self.assertEqual([each for _, each in without_copied_keys([*frames])], self.sums)
                 self.assertEqual(pitch_of(samples_of(film)[4800:96000]), 1000)
                 self.assertEqual(found["audio"]["codec_name"], "aac")
@@ -189,7 +180,7 @@ class FilmPlaybackTest(unittest.TestCase):
             with self.subTest(name):
                 start_s, url = self.playlist(self.items[name]["hlsUrl"])[1][2]
                 segment = self.get(url)
-                first = self.sums.index(frame_sums(decode(segment, FRAME_SUMS))[0])
+                first = self.sums.index(frame_sums(segment)[0])
                 self.assertAlmostEqual(first / RATE, start_s, delta=0.13)
                 self.assertAlmostEqual(probe(segment)["audio"]["times"][0],
                                        start_s + FIRST_TIMESTAMP_S, delta=0.022)
@@ -285,9 +276,7 @@ class FilmPlaybackTest(unittest.TestCase):
     def conversion_ticks(self):
         """The CPU time of the home's children, once every FFmpeg among them has ended."""
         home = self.cluster.one("home")["pid"]
-        command = ["pgrep", "--parent", str(home), "ffmpeg"]
-        wait_for("every job to end", lambda: not subprocess.run(command, capture_output=True,
-                                                                check=False).stdout, pause=0.3)
+        wait_for("every job to end", lambda: not ffmpeg_children(home), pause=0.3)
         fields = Path(f"/proc/{home}/stat").read_text().rpartition(")")[2].split()
         return int(fields[13]) + int(fields[14])  # cutime and cstime.
 
@@ -312,7 +301,7 @@ class FilmPlaybackTest(unittest.TestCase):
     def test_a_stream_and_its_subtitles_agree_after_a_seek(self):
         film = self.items["two"]
         stream = self.get(film["transcodeUrl"] + "?startMs=15000&lengthMs=2000")
-        self.assertEqual(frame_sums(decode(stream, FRAME_SUMS))[0], self.sums[15 * RATE])
+        self.assertEqual(frame_sums(stream)[0], self.sums[15 * RATE])
         (full,) = (track for track in film["subtitles"] if not track.get("forced"))
         text = self.get(full["url"].replace(".vtt", ".srt") + "&startMs=15000").decode()
         # The key frame is a few milliseconds late, because the sound begins before the picture.
@@ -322,7 +311,7 @@ class FilmPlaybackTest(unittest.TestCase):
     def test_subtitles_follow_a_stream_back_to_its_key_frame(self):
         film = self.items["two"]
         stream = self.get(film["transcodeUrl"] + "?startMs=16000")
-        self.assertEqual(frame_sums(decode(stream, FRAME_SUMS))[0], self.sums[15 * RATE])
+        self.assertEqual(frame_sums(stream)[0], self.sums[15 * RATE])
         (full,) = (track for track in film["subtitles"] if not track.get("forced"))
         self.assertRegex(self.get(full["url"] + "&startMs=16000").decode(),
                          r"00:0(4\.99|5\.00)\d --> .*\nBye")
@@ -330,7 +319,7 @@ class FilmPlaybackTest(unittest.TestCase):
     def test_a_film_without_an_index_seeks(self):
         _, segments = self.playlist(self.items["piped"]["hlsUrl"])
         self.assertGreater(len(segments), 20)
-        self.assertTrue(frame_sums(decode(self.get(segments[-2][1]), FRAME_SUMS)))
+        self.assertTrue(frame_sums(self.get(segments[-2][1])))
 
     def test_the_playlist_lists_subtitles_by_apples_rules(self):
         url = self.plan("two", SAFARI)["url"]

@@ -2,20 +2,13 @@
 
 import collections
 import concurrent.futures
-import tempfile
 import unittest
-from pathlib import Path
 
-from ffmpeg_tools import decode, make, output_of, probe, tone
+from ffmpeg_tools import make, output_of, probe, tone
 from library.films.awkward_films import CASES, Film
 from library.films.awkward_site import AwkwardSite
+from library.films.film_streams import frame_sums, readers_of
 from suite import sweep
-
-SUMS = "-an -fps_mode passthrough -f framecrc"
-
-
-def sums_of(data):
-    return [line.split()[-1] for line in decode(data, SUMS).decode().splitlines() if line[0] != "#"]
 
 
 class TimelineTest(AwkwardSite):
@@ -25,53 +18,40 @@ class TimelineTest(AwkwardSite):
     @classmethod
     def make_media(cls, media):
         count = super().make_media(media)
-        with tempfile.TemporaryDirectory(prefix="hearth-") as work:
-            # Its output is far larger than a pipe, so its process is still there between requests.
-            clip = make(Path(work, "clip.mkv"), ["color=s=160x90:d=2,noise=alls=99:allf=t"],
-                        "-preset ultrafast -b:v 2500k")
-            output_of(["ffmpeg", "-stream_loop", "29", "-i", clip, "-c", "copy",
-                       media / "Heavy.mkv"])
-            # The first part is large enough to be sampled, and the second has other channels.
-            parts = [output_of(["ffmpeg", "-stream_loop", "-1", "-i", clip, "-f", "lavfi", "-i",
-                                tone(440, 60), "-t", seconds, "-c:v", "copy", "-c:a", "ac3", "-ac",
-                                channels, "-output_ts_offset", start, "-f", "mpegts", "-"])
-                     for seconds, channels, start in (("58", "2", "1000"), ("6", "2", "1320"),
-                                                      ("6", "6", "20"))]
+        # Its output is far larger than a pipe, so its process is still there between requests.
+        clip = make(cls.work / "clip.mkv", ["color=s=160x90:d=2,noise=alls=99:allf=t"],
+                    "-preset ultrafast -b:v 2500k")
+        output_of(["ffmpeg", "-stream_loop", "29", "-i", clip, "-c", "copy", media / "Heavy.mkv"])
+        # The first part is large enough to be sampled, and the second has other channels.
+        parts = [output_of(["ffmpeg", "-stream_loop", "-1", "-i", clip, "-f", "lavfi", "-i",
+                            tone(440, 60), "-t", seconds, "-c:v", "copy", "-c:a", "ac3", "-ac",
+                            channels, "-output_ts_offset", start, "-f", "mpegts", "-"])
+                 for seconds, channels, start in (("58", "2", "1000"), ("6", "2", "1320"),
+                                                  ("6", "6", "20"))]
         (media / "Recording.ts").write_bytes(b"".join(parts))
-        cls.media = media
         return count + 2
 
     def segments(self, name, container="mkv"):
         header, _, urls = self.playlist(self.find(Film(name, container))["hlsUrl"])
         return header, urls
 
-    def processes(self):
-        """Those that read the heavy film."""
-        found = set()
-        for input_link in Path("/proc").glob("[0-9]*/fd/0"):
-            try:
-                if input_link.readlink() == self.media / "Heavy.mkv":
-                    found.add(input_link.parts[2])
-            except OSError:
-                continue
-        return found
-
     def test_one_process_makes_the_segments_until_a_seek(self):
+        film = self.home.media / "Heavy.mkv"
         _, urls = self.segments("Heavy")
         self.get(urls[0])
-        (first,) = self.processes()
+        (first,) = readers_of(film)
         for url in urls[1:3]:
             self.get(url)
-        self.assertEqual(self.processes(), {first})
+        self.assertEqual(readers_of(film), {first})
         self.get(urls[5])
-        (second,) = self.processes()
+        (second,) = readers_of(film)
         self.assertNotEqual(second, first)
 
     def test_segments_that_are_asked_for_at_once_are_whole(self):
         _, urls = self.segments("Plain")
         with concurrent.futures.ThreadPoolExecutor(3) as pool:
             film = b"".join(pool.map(self.get, urls))
-        self.assertEqual(sums_of(film), sums_of(self.paths[self.films[0]].read_bytes()))
+        self.assertEqual(frame_sums(film), frame_sums(self.paths[self.films[0]].read_bytes()))
 
     def test_continuity_counters_run_on_through_segments_of_different_processes(self):
         _, urls = self.segments("Plain")
@@ -89,7 +69,7 @@ class TimelineTest(AwkwardSite):
                 self.assertEqual(b"INDEPENDENT" in self.get(self.find(film)["hlsUrl"]), expected)
 
     def test_a_large_recording_has_its_true_length_and_plays_through_a_change_of_channels(self):
-        self.assertGreater((self.media / "Recording.ts").stat().st_size, 17 << 20)
+        self.assertGreater((self.home.media / "Recording.ts").stat().st_size, 17 << 20)
         self.assertAlmostEqual(self.find(Film("Recording", "ts"))["durationMs"], 70_000, delta=200)
         _, urls = self.segments("Recording", container="ts")
         found = probe(b"".join(map(self.get, urls[-4:])))

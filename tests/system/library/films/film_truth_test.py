@@ -85,18 +85,17 @@ class FilmTruthTest(AwkwardSite):
         return 9
 
     def item(self, name):
-        return self.json(f"{self.api}/search?q={name}", self.phone)["items"][0]
+        return self.library(f"search?q={name}")["items"][0]
 
     def plan(self, name, player):
-        return self.json(f"{self.api}/items/{self.item(name)['id']}/playback", self.phone, "POST",
-                         player)
+        return super().plan(self.item(name), player)
 
     def variants(self, url):
         return [{**each, "url": urllib.parse.urljoin(url, each["url"])}
                 for each in attributes_of(self.get(url).decode())]
 
     def subsonic_url(self, method, query):
-        made = self.home.ask("app-password", "create", self._testMethodName[:30])
+        made = self.home.call("POST", "app-passwords", {"name": self._testMethodName[:30]})
         return f"/rest/{method}?u={made['user']}&p={made['password']}&c=t&v=1.16.1&{query}"
 
     def measured(self, variant):

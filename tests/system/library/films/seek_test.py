@@ -64,10 +64,7 @@ class SeekTest(AwkwardSite):
     def segments(self, film, is_mp4):
         """The header, the cuts, and the segments: each from a process of its own, and from one."""
         item = self.find(film)
-        url = item["hlsUrl"]
-        if is_mp4:
-            url = self.json(f"{self.api}/items/{item['id']}/playback", self.phone, "POST",
-                            APPLE)["url"]
+        url = self.plan(item, APPLE)["url"] if is_mp4 else item["hlsUrl"]
         header, cuts, urls = self.playlist(url)
         self.assertEqual(bool(header), is_mp4)
         self.assertRegex(urls[-1], "copy=(picture|both)")

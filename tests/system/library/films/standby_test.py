@@ -4,12 +4,13 @@ import os
 import signal
 import time
 import unittest
-import urllib.parse
 from pathlib import Path
 
 from cluster import alive, wait_for
 from ffmpeg_tools import make
-from library.catalogue.content_site import Standalone, scratch_folder
+from harness import Site
+from library.catalogue.content_site import ContentHome
+from library.films.film_streams import playlist_urls
 
 PLAYER_PAUSE_S = 0.2
 SEGMENT_OF_SEEK = -30
@@ -28,22 +29,18 @@ def bytes_written(pid: int) -> int:
     return int(Path(f"/proc/{pid}/io").read_text().split()[3])
 
 
-class StandbyTest(unittest.TestCase):
+class StandbyTest(Site):
     def setUp(self) -> None:
-        media = scratch_folder(self.addCleanup)
+        media = self.work / "media"
         for name, source in (("One", "testsrc2"), ("Two", "testsrc")):
             make(media / f"{name}.mkv", [f"{source}=s=96x64:r=5:d=1200", "sine=d=1200:r=8000"],
                  "-c:v libx264 -preset ultrafast -g 10 -c:a flac")
-        self.site = Standalone([media], options=["--transcode-jobs", "4"])
-        self.addCleanup(self.site.close)
-        self.site.start().scanned(2)
+        self.site = ContentHome.serving(self, media, options=["--transcode-jobs", "4"])
         self.one, self.two = map(self.segments, ("One", "Two"))
         self.expected = self.get(self.one[SEGMENT_OF_SEEK])
 
     def segments(self, title: str) -> list[str]:
-        url = self.site.item(title)["hlsUrl"]
-        return [urllib.parse.urljoin(url, line) for line in self.get(url).decode().splitlines()
-                if not line.startswith("#")]
+        return playlist_urls(self.get, self.site.item(title)["hlsUrl"])
 
     def get(self, url: str) -> bytes:
         status, _, body = self.site.get(url)

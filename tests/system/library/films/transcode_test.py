@@ -7,17 +7,17 @@ import os
 import random
 import shutil
 import signal
-import subprocess
-import tempfile
 import unittest
 import urllib.error
 import urllib.parse
 import urllib.request
-import wave
 from pathlib import Path
 
 from cluster import MEDIA, Cluster, alive, sha256, wait_for
 from ffmpeg_tools import decode, make, output_of, pitch_of, probe, samples_of, tone
+from harness import Site
+from library.films.film_streams import ffmpeg_children, playlist_urls
+from library.music.audio_files import write_wave
 from suite import PATIENCE, long_only, sweep
 
 SONGS_MAX = 16  # Four for each of the four jobs.
@@ -44,9 +44,7 @@ def make_library(folder):
     make(folder / "deep.mkv", [RAMP, TONE], "-t 1 -pix_fmt yuv420p10le -c:a ac3")
     shutil.copy(MEDIA / "Films/Upright.mp4", folder)
     # Its LPCM is far larger than all buffers, so a listener that stops reading keeps its job.
-    with wave.open(str(folder / "long.wav"), "wb") as long:
-        long.setparams((1, 1, 8000, 0, "NONE", ""))
-        long.writeframes(random.Random(1).randbytes(8000 * 600))
+    write_wave(folder / "long.wav", (1, 1, 8000), random.Random(1).randbytes(8000 * 600))
 
 
 def open_url(url):
@@ -62,14 +60,13 @@ def frame_numbers(data):
     return [luma - 16 for luma in pixels[::6]]
 
 
-class TranscodeTest(unittest.TestCase):
+class TranscodeTest(Site):
     @classmethod
     def setUpClass(cls):
-        cls.folder = Path(cls.enterClassContext(tempfile.TemporaryDirectory(prefix="hearth-")))
-        make_library(cls.folder)
-        cls.cluster = Cluster([cls.folder], regions=sweep("eu", "eu,us"))
+        make_library(cls.work)
+        cls.cluster = Cluster([cls.work], regions=sweep("eu", "eu,us"))
         cls.addClassCleanup(cls.cluster.close)
-        cls.cluster.start().scanned(len(list(cls.folder.iterdir())))
+        cls.cluster.start().scanned(len(list(cls.work.iterdir())))
         cls.items = {item["title"]: item for item in cls.cluster.media_items()}
 
     def open(self, title, **query):
@@ -86,11 +83,7 @@ class TranscodeTest(unittest.TestCase):
         return self.body(self.open(title, **query))
 
     def jobs(self):
-        """The process ids of the home's FFmpeg children, including unreaped ones."""
-        home = self.cluster.one("home", None)["pid"]
-        listed = subprocess.run(["pgrep", "--parent", str(home), "ffmpeg"], capture_output=True,
-                                check=False)
-        return set(map(int, listed.stdout.split()))
+        return ffmpeg_children(self.cluster.one("home")["pid"])
 
     def wait_for_no_job(self):
         wait_for("every job to end", lambda: not self.jobs(), pause=0.2)
@@ -123,7 +116,7 @@ class TranscodeTest(unittest.TestCase):
     @long_only  # film_playback_test.py compares the frames of copied streams too.
     def test_a_remux_keeps_every_pixel(self):
         pixels = "-fps_mode passthrough -f rawvideo"
-        original = output_of(["ffmpeg", "-i", self.folder / "plain.mp4", *pixels.split(), "-"])
+        original = output_of(["ffmpeg", "-i", self.work / "plain.mp4", *pixels.split(), "-"])
         self.assertEqual(sha256(decode(self.get("plain"), pixels)), sha256(original))
 
     def test_a_remux_seeks_to_the_key_frame_before(self):
@@ -158,10 +151,12 @@ class TranscodeTest(unittest.TestCase):
         self.assertEqual(found["audio"]["codec_name"], "aac")
         self.assertLessEqual(len(data) * 8 / 9000, 300)
 
+    def download(self, url):
+        return self.body(open_url(url))
+
     def segments(self, title):
-        url = self.items[title]["hlsUrl"]
-        return [self.body(open_url(urllib.parse.urljoin(url, line)))
-                for line in self.body(open_url(url)).decode().splitlines() if line[0] != "#"]
+        return [self.download(url)
+                for url in playlist_urls(self.download, self.items[title]["hlsUrl"])]
 
     def test_hls_segments_join_without_a_gap_or_an_overlap(self):
         for title in sweep(("camera",), ("camera", "old", "grain")):

@@ -10,7 +10,8 @@ import urllib.parse
 import zipfile
 
 from cluster import sha256
-from library.catalogue.content_site import Relayed, Standalone, scratch_folder, with_query
+from harness import Site
+from library.catalogue.content_site import ContentHome, Relayed, scratch_folder, with_query
 from library.music.audio_files import encode, pcm_of, tags_of, write_wave
 from library.music.subsonic_site import App
 from suite import long_only, sweep
@@ -43,15 +44,12 @@ def setUpModule():
     (FOLDER / "Twice.m3u").write_text("Shore/CD2/01.mp3\nShore/CD1/01.flac\nShore/CD2/01.mp3\n")
 
 
-class Conversions:
+class BothPaths:
     @classmethod
     def setUpClass(cls):
-        cls.site = cls.site_type([FOLDER], regions="eu")
-        cls.addClassCleanup(cls.site.close)
-        cls.site.start().scanned(5)
+        cls.site = cls.serve_library()
         cls.items = {item["title"]: item for item in cls.site.media_items()}
-        login = json.loads(cls.site.run("app-password", "create", "App", "--json").stdout)
-        cls.app = App(cls.site.request, login["user"], login["password"])
+        cls.app = App.of(cls.site)
 
     def url(self, title, query):
         return with_query(self.items[title]["transcodeUrl"], query)
@@ -62,11 +60,9 @@ class Conversions:
         return body
 
     def listed(self, view, title):
-        items = self.site.pages(f"homes/{self.site.home()['id']}/views/{view}")
+        items = self.site.read(f"views/{view}")["items"]
         return next(item for item in items if item["title"] == title)
 
-
-class BothPaths(Conversions):
     def test_every_format_gives_the_ranges_that_safari_and_a_resumed_download_ask_for(self):
         for codec in sweep(("opus", "flac"), ("mp3", "opus", "aac", "flac", "lpcm")):
             with self.subTest(codec):
@@ -110,12 +106,16 @@ class BothPaths(Conversions):
 
 
 @long_only  # cue_test gets conversions and an archive through a relay.
-class RelayedTest(BothPaths, unittest.TestCase):
-    site_type = Relayed
+class RelayedTest(BothPaths, Site):
+    @classmethod
+    def serve_library(cls):
+        return Relayed.serving(cls, FOLDER, regions="eu")
 
 
-class LocalTest(BothPaths, unittest.TestCase):
-    site_type = Standalone
+class LocalTest(BothPaths, Site):
+    @classmethod
+    def serve_library(cls):
+        return ContentHome.serving(cls, FOLDER)
 
     def test_a_conversion_keeps_the_tags(self):
         for codec in ("mp3", "opus", "aac", "flac"):
@@ -188,8 +188,7 @@ class LocalTest(BothPaths, unittest.TestCase):
     def test_artists_folders_and_playlists_are_zip_files_too(self):
         self.assertEqual(self.names_in(self.listed("artists", "Ann")["zipUrl"]),
                          ["Ann/Shore/Disc 1/01.flac", "Ann/Shore/Disc 2/01.mp3"])
-        (folder,) = [item for item in self.site.pages(f"homes/{self.site.home()['id']}/items")
-                     if item["title"] == "Shore"]
+        (folder,) = [item for item in self.site.read("items")["items"] if item["title"] == "Shore"]
         self.assertEqual(self.names_in(folder["zipUrl"]), ["Shore/CD1/01.flac", "Shore/CD2/01.mp3"])
         self.assertEqual(self.names_in(self.listed("playlists", "Twice")["zipUrl"]),
                          ["Twice/01 - 01.mp3", "Twice/02 - 01.flac", "Twice/03 - 01.mp3"])

@@ -1,7 +1,6 @@
 """Disc images with cue sheets, as rippers and people save them."""
 
 import io
-import json
 import os
 import random
 import shutil
@@ -9,9 +8,11 @@ import struct
 import unittest
 import zipfile
 
-from cluster import Refused, sha256, wait_for
+from cluster import sha256, wait_for
 from ffmpeg_tools import decode, make, output_of
-from library.catalogue.content_site import Relayed, Standalone, scratch_folder, with_query
+from harness import Site
+from library.catalogue.content_site import ContentHome, Relayed, scratch_folder, with_query
+from library.films.evening_library import put
 from library.music.audio_files import encode, pcm_of, tags_of, write_wave
 from library.music.subsonic_site import App
 from suite import long_only
@@ -48,34 +49,37 @@ def setUpModule():
     FLAC = encode(WAVE, work / "Image.flac")
 
 
-class CueSite(unittest.TestCase):
-    site_type = Standalone
+class CueSite(Site):
+    """`fill` writes the library into `folder`, and returns how many files it must list."""
+
+    @classmethod
+    def serve_library(cls):
+        return ContentHome.serving(cls, cls.folder)
 
     @classmethod
     def put(cls, path, content):
-        (cls.folder / path).parent.mkdir(parents=True, exist_ok=True)
-        (cls.folder / path).write_bytes(content if isinstance(content, bytes)
-                                        else content.read_bytes())
+        put(cls.folder / path, content if isinstance(content, bytes) else content.read_bytes())
 
     @classmethod
     def setUpClass(cls):
-        cls.folder = scratch_folder(cls.addClassCleanup)
+        cls.folder = cls.work / "media"
         files = cls.fill()
-        cls.site = cls.site_type([cls.folder], regions="eu")
-        cls.addClassCleanup(cls.site.close)
-        cls.site.start().scanned(files)
+        cls.site = cls.serve_library()
+        assert len(cls.site.media_items()) >= files
+
+    def settle(self):
+        self.site.settle(tiles=False)
+
+    def kill_home(self):
+        self.site.process.kill()
+        self.site.process.wait()
 
     def items(self, path):
-        return self.site.pages(f"homes/{self.site.home()['id']}/{path}")
+        return self.site.read(path)["items"]
 
     def tracks(self, album):
         found = [each for each in self.items("views/albums") if each["title"] == album]
-        try:
-            return self.items(f"items?parent={found[0]['id']}") if found else []
-        except Refused as refused:
-            if refused.status != 404:
-                raise
-            return []  # The scan removed the album between the two requests.
+        return self.items(f"items?parent={found[0]['id']}") if found else []
 
     def titles(self, album):
         return [track["title"] for track in self.tracks(album)]
@@ -176,7 +180,9 @@ class SheetsTest(CueSite):
 
 
 class ProtocolsTest(CueSite):
-    site_type = Relayed
+    @classmethod
+    def serve_library(cls):
+        return Relayed.serving(cls, cls.folder, regions="eu")
 
     @classmethod
     def fill(cls):
@@ -211,8 +217,7 @@ class ProtocolsTest(CueSite):
         self.assertAlmostEqual(len(sound), len(PARTS[1]), delta=10_000)
 
     def test_an_app_lists_and_downloads_the_tracks(self):
-        login = json.loads(self.site.run("app-password", "create", "App", "--json").stdout)
-        app = App(self.site.request, login["user"], login["password"])
+        app = App.of(self.site)
         songs = app.call("search3", query="")["searchResult3"]["song"]
         self.assertCountEqual([song["title"] for song in songs], TITLES)
         archive = zipfile.ZipFile(io.BytesIO(app.raw("download", id=songs[0]["albumId"])[2]))
@@ -230,17 +235,16 @@ class ChangesTest(CueSite):
     def ids(self, path):
         return [each["id"] for each in self.items(path)]
 
-    def wait_for_tracks(self, titles):
-        """Polls with one request, because a sheet can replace the album between two."""
-        wait_for(titles, lambda: sorted(each["title"] for each in self.items("views/tracks"))
-                 == sorted(titles))
+    def expect_tracks(self, titles):
+        self.settle()
+        self.assertCountEqual([each["title"] for each in self.items("views/tracks")], titles)
         self.assertEqual(self.titles("Disc"), titles)
 
     def test_ids_and_marks_last_through_a_sheets_life(self):
         (image,) = self.ids("views/tracks")
         self.site.run("library", "favourite", image)
         self.put("Disc/Image.cue", sheet("Disc").encode())
-        self.wait_for_tracks(TITLES)
+        self.expect_tracks(TITLES)
         tracks = [track["id"] for track in self.tracks("Disc")]
         (folder,) = self.items("items")
         self.assertEqual((folder["childCount"], self.ids(f"items?parent={folder['id']}")),
@@ -256,35 +260,37 @@ class ChangesTest(CueSite):
         corrected = ["One", "Second", "Three"]
         self.put("Disc/Image.cue",
                  sheet("Disc", titles=corrected).replace("02:20", "02:40").encode())
-        self.wait_for_tracks(corrected)
+        self.expect_tracks(corrected)
         corrected = ["One", "Too", "Three"]
         self.put("Disc/Image.cue", sheet("Disc", titles=corrected).encode())
-        self.wait_for_tracks(corrected)
+        self.expect_tracks(corrected)
         shutil.move(self.folder / "Disc", self.folder / "Moved")
-        wait_for("the move", lambda: [each["title"] for each in self.items("items")] == ["Moved"])
-        self.site.process.kill()
-        self.site.process.wait()
-        self.site.start().scanned(1)
+        self.settle()
+        self.assertEqual([each["title"] for each in self.items("items")], ["Moved"])
+        self.kill_home()
+        self.site.up().settle()
         self.assertEqual([track["id"] for track in self.tracks("Disc")], tracks)
         self.assertEqual(self.ids("views/favourites"), [tracks[1], image])
         self.assert_cut_exactly("Disc")
 
         (self.folder / "Moved/Image.cue").unlink()
-        wait_for("the image", lambda: self.ids("views/tracks") == [image])
+        self.settle()
+        self.assertEqual(self.ids("views/tracks"), [image])
         self.put("Moved/Image.cue", sheet("Disc").encode())
-        self.wait_for_tracks(TITLES)
+        self.expect_tracks(TITLES)
         self.assertEqual(self.ids("views/favourites"), [tracks[1], image])
         (self.folder / "Moved/Image.flac").unlink()
-        wait_for("no track", lambda: not self.ids("views/tracks"))
+        self.settle()
+        self.assertEqual(self.ids("views/tracks"), [])
 
 
 class SplittingTest(CueSite):
     @classmethod
     def rip(cls, folder, name, size, **tags):
         """Each folder has its own sound, because marks would follow a copy to another album."""
-        work = scratch_folder(cls.addClassCleanup)
-        wave = write_wave(work / "rip.wav", (2, 2, 44100), random.Random(folder).randbytes(size))
-        cls.put(f"{folder}/{name}", encode(wave, work / name, **tags))
+        sound = random.Random(folder).randbytes(size)
+        wave = write_wave(cls.work / "rip.wav", (2, 2, 44100), sound)
+        cls.put(f"{folder}/{name}", encode(wave, cls.work / folder / name, **tags))
 
     @classmethod
     def fill(cls):
@@ -311,15 +317,16 @@ class SplittingTest(CueSite):
     def test_marks_outlast_their_image(self):
         self.site.run("library", "favourite", self.tracks("Deleted")[0]["id"])
         (self.folder / "Deleted/Image.flac").unlink()
-        wait_for("no track", lambda: all(each["album"] != "Deleted"
-                                         for each in self.items("views/tracks")))
+        self.settle()
+        self.assertNotIn("Deleted", [each["album"] for each in self.items("views/tracks")])
         self.split("Deleted")
         self.wait_for_favourite("Deleted", "1.flac")
 
     def test_an_import_takes_a_track_and_its_file_for_one_song(self):
         self.split("Imported")
-        wait_for("the file", lambda: self.tracks("Imported")[0]["fileName"] == "1.flac")
-        marks = scratch_folder(self.addCleanup) / "marks.json"
+        self.settle()
+        self.assertEqual(self.tracks("Imported")[0]["fileName"], "1.flac")
+        marks = self.work / "marks.json"
         marks.write_text('[{"title": "One", "album": "Imported", "playCount": 2}]')
         self.site.run("personal", "import", marks)
         self.assertEqual(self.tracks("Imported")[0].get("playCount"), 2)
@@ -331,8 +338,8 @@ class CopiesTest(CueSite):
     @classmethod
     def song(cls, path, album, number):
         """Appears whole, as a file that is moved into the library does."""
-        made = encode(WAVE, scratch_folder(cls.addClassCleanup) / path.split("/")[-1], artist="Ann",
-                      album=album, title=TITLES[number - 1], track=str(number))
+        made = encode(WAVE, cls.work / path, artist="Ann", album=album,
+                      title=TITLES[number - 1], track=str(number))
         cls.put(f"{path}.part", made)
         return (cls.folder / f"{path}.part").rename(cls.folder / path)
 
@@ -345,12 +352,10 @@ class CopiesTest(CueSite):
             os.utime(cls.song(f"Old/{number}.mp3", "Old", number), (cls.OLD, cls.OLD))
         return 6
 
-    def names(self, album):
-        return [each["fileName"] for each in self.tracks(album)]
-
     def test_an_image_beside_its_split_tracks_plays_each_once(self):
         def check(names):
-            wait_for(names, lambda: self.names("Rip") == names)
+            self.settle()
+            self.assertEqual([each["fileName"] for each in self.tracks("Rip")], names)
             (folder,) = [each for each in self.items("items") if each["title"] == "Rip"]
             self.assertEqual(folder["childCount"], 3)
             for path in (f"items?parent={folder['id']}", "views/tracks", "views/mix",
@@ -366,23 +371,24 @@ class CopiesTest(CueSite):
         check(["01.flac", "two.flac", "03.flac"])
 
     def test_a_better_copy_keeps_the_date_in_whatever_order_it_replaces_the_old_one(self):
-        def wait_for_files(*names):
-            wait_for(names, lambda: sorted(names) == sorted(
-                each["fileName"] for each in self.items("views/tracks") if each["album"] == "Old"))
+        def expect_files(*names):
+            self.settle()
+            self.assertCountEqual([each["fileName"] for each in self.items("views/tracks")
+                                   if each["album"] == "Old"], names)
 
         (date,) = {each["addedAt"] for each in self.tracks("Old")}
         (self.folder / "Old/1.mp3").unlink()
-        wait_for_files("2.mp3", "3.mp3")
+        expect_files("2.mp3", "3.mp3")
         self.song("Old/a.flac", "Old", 1)
         self.song("Old/b.flac", "Old", 2)
-        wait_for_files("a.flac", "b.flac", "2.mp3", "3.mp3")
-        self.site.process.kill()
-        self.site.process.wait()
+        expect_files("a.flac", "b.flac", "2.mp3", "3.mp3")
+        self.kill_home()
         (self.folder / "Old/3.mp3").unlink()
         self.song("Old/c.flac", "Old", 3)
-        self.site.start()
-        wait_for_files("a.flac", "b.flac", "c.flac", "2.mp3")
+        self.site.up()
+        expect_files("a.flac", "b.flac", "c.flac", "2.mp3")
         (self.folder / "Old/2.mp3").unlink()
+        self.settle()
         wait_for(date, lambda: [each["addedAt"] for each in self.tracks("Old")] == [date] * 3)
         self.assertEqual([each["title"] for each in self.items("views/recent-albums")],
                          ["Rip", "Old"])

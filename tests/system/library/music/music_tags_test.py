@@ -6,9 +6,10 @@ import struct
 import time
 import unittest
 
-from cluster import wait_for
-from library.catalogue.content_site import Standalone, ffmpeg, jpeg, scratch_folder
+from harness import Site
+from library.catalogue.content_site import ContentHome, ffmpeg, jpeg
 from library.catalogue.media_bytes import ape_tag, box, id3v2, mp4_with
+from library.films.evening_library import put
 from library.music.subsonic_music import with_comments
 
 # Picard's name and value, and the field in Vorbis and APE, ID3v2.4, MP4 and ASF.
@@ -97,8 +98,7 @@ def write_formats(folder, sounds, cover):
 
 def write_others(folder, sounds):
     def write(name, content):
-        (folder / name).parent.mkdir(parents=True, exist_ok=True)
-        (folder / name).write_bytes(content)
+        put(folder / name, content)
 
     ffmpeg("-f", "lavfi", "-i", "sine=d=1", "-metadata", "R128_TRACK_GAIN=-3200",
            "-metadata", "R128_ALBUM_GAIN=0", folder / "R128.opus")
@@ -127,25 +127,24 @@ def write_others(folder, sounds):
         os.utime(folder / f"Dated/{year}/{year}.flac", (modified, modified))
 
 
-class MusicTagsTest(unittest.TestCase):
+class MusicTagsTest(Site):
     @classmethod
     def setUpClass(cls):
-        cls.folder, templates = (scratch_folder(cls.addClassCleanup) for _ in range(2))
+        cls.folder = cls.work / "media"
+        cls.folder.mkdir()
         kinds = ("flac", "mp3", "m4a", "wv")
         ffmpeg("-f", "lavfi", "-i", "sine=d=1", *(word for kind in kinds for word in (
-            "-bitexact", "-id3v2_version", "0", templates / f"a.{kind}")))
-        cls.sounds = {kind: (templates / f"a.{kind}").read_bytes() for kind in kinds}
+            "-bitexact", "-id3v2_version", "0", cls.work / f"a.{kind}")))
+        cls.sounds = {kind: (cls.work / f"a.{kind}").read_bytes() for kind in kinds}
         cls.cover = jpeg("testsrc=s=320x240")
         write_formats(cls.folder, cls.sounds, cls.cover)
         write_others(cls.folder, cls.sounds)
-        cls.site = Standalone([cls.folder])
-        cls.addClassCleanup(cls.site.close)
-        cls.site.start().scanned(20)
+        cls.site = ContentHome.serving(cls, cls.folder)
         cls.items = {item["title"]: item for item in cls.site.media_items()}
+        assert len(cls.items) >= 20, list(cls.items)
 
     def listed(self, route):
-        home = self.site.home()["id"]
-        return [item["title"] for item in self.site.pages(f"homes/{home}/{route}")]
+        return [item["title"] for item in self.site.read(route)["items"]]
 
     def lyrics(self, item):
         status, _, body = self.site.get(item["lyricsUrl"])
@@ -170,8 +169,7 @@ class MusicTagsTest(unittest.TestCase):
     def test_a_credit_leads_to_its_artist(self):
         credits = {each["role"]: each for each in self.items["ID3"]["artists"]}
         self.assertEqual(credits["performer"]["instrument"], "cello")
-        composer = self.site.api(
-            f"homes/{self.site.home()['id']}/items/{credits['composer']['id']}")
+        composer = self.site.read(f"items/{credits['composer']['id']}")
         self.assertEqual((composer["sortName"], composer["roles"]), ("Esche, Clara", ["composer"]))
 
     def test_a_cover_is_whole_although_the_scan_reads_only_its_start(self):
@@ -196,13 +194,12 @@ class MusicTagsTest(unittest.TestCase):
     def test_a_lyrics_file_may_come_change_and_go(self):
         beside = self.folder / "Later.lrc"
         beside.write_text("one")
-        wait_for("the lyrics", lambda: "lyricsUrl" in self.site.item("Later"))
-        item = self.site.item("Later")
+        item = self.site.settle(tiles=False).item("Later")
         self.assertEqual(self.lyrics(item), {"timed": False, "lines": [{"text": "one"}]})
         beside.write_text("three")
         self.assertEqual(self.lyrics(item)["lines"], [{"text": "three"}])
         beside.unlink()
-        wait_for("their end", lambda: "lyricsUrl" not in self.site.item("Later"))
+        self.assertNotIn("lyricsUrl", self.site.settle(tiles=False).item("Later"))
         self.assertEqual(self.lyrics(item)["lines"], [])
 
     def test_chapters_are_read_in_every_format(self):
@@ -220,7 +217,7 @@ class MusicTagsTest(unittest.TestCase):
         copy.write_bytes(with_comments(self.sounds["flac"], {"album": "Old but new"}))
         os.utime(copy, (1e9, 1e9))
         copy.rename(copy.with_suffix(".flac"))
-        wait_for("the copy", lambda: "Old but new" in self.listed("views/recent-albums"))
+        self.site.settle(tiles=False)
         self.assertEqual(self.listed("views/recent-albums")[0], "Old but new")
 
 

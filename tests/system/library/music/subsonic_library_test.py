@@ -3,17 +3,13 @@
 import json
 import unittest
 
-from cluster import Cluster, wait_for
+from cluster import Cluster
 from ffmpeg_tools import probe
 from library.music import subsonic_music as music
 from library.music.subsonic_site import SubsonicSite, names
 
 MP3_TARGET = {"container": "mp3", "audioCodec": "mp3", "protocol": "http"}
 FLAC_PLAYER = {"containers": ["FLAC"], "audioCodecs": ["flac"], "protocols": ["http"]}
-
-
-def picked(entry, expected):
-    return {field: entry.get(field) for field in expected}
 
 
 def limitation(codec, name, comparison, value, required=True):
@@ -25,18 +21,14 @@ class SubsonicLibraryTest(SubsonicSite):
     @classmethod
     def fill(cls):
         cls.media = music.write_collection(cls.folder)
+        return len(music.TITLES)
 
     @classmethod
     def make_cluster(cls):
         return Cluster(cls.media, regions="eu")
 
-    @classmethod
-    def wait_for_scan(cls):
-        wait_for("the scan", lambda: cls.app.answer("getScanStatus").get("scanStatus") ==
-                 {"scanning": False, "count": len(music.TITLES)}, pause=0.3)
-
     def assert_fields(self, entry, **expected):
-        self.assertEqual(picked(entry, expected), expected)
+        self.assertEqual({field: entry.get(field) for field in expected}, expected)
 
     def album_list(self, kind, **parameters):
         return self.app.get("getAlbumList2", type=kind, size=500, **parameters)["album"]
@@ -44,6 +36,8 @@ class SubsonicLibraryTest(SubsonicSite):
     def test_every_song_is_on_a_listed_album_that_has_an_artist(self):
         albums = [self.app.get("getAlbum", id=album["id"])
                   for album in self.album_list("alphabeticalByName")]
+        self.assertEqual(self.app.call("getScanStatus")["scanStatus"],
+                         {"scanning": False, "count": len(music.TITLES)})
         self.assertEqual(sorted(title for album in albums for title in names(album["song"])),
                          music.TITLES)
         for album in albums:

@@ -1,19 +1,18 @@
 """A small tagged library behind a running cluster, and a strict Subsonic client for it."""
 
+import functools
 import hashlib
 import json
 import os
-import pathlib
 import re
 import secrets
 import shutil
-import tempfile
-import unittest
 import urllib.parse
 from xml.etree import ElementTree
 
 from cluster import MEDIA, Cluster, media_files
 from ffmpeg_tools import make, output_of
+from harness import Site, plain_request
 
 NAMESPACE = "{http://subsonic.org/restapi}"
 ODD_TITLE = "<b>\"Tom\" & 'Jerry'</b> ]]> \\ 日本"
@@ -117,6 +116,12 @@ class App:
     def __init__(self, send, user, password):
         self.send, self.user, self.password = send, user, password
 
+    @classmethod
+    def of(cls, site):
+        """Returns an app with a new password at a `ContentHome` or a `Relayed`."""
+        login = json.loads(site.printed("app-password", "create", "App", "--json"))
+        return cls(functools.partial(plain_request, site.port), login["user"], login["password"])
+
     def form(self, **parameters):
         """A parameter that is None is left out."""
         salt = secrets.token_hex(6)
@@ -161,7 +166,7 @@ class App:
         return self.answer(method, document, **parameters).get("error", {}).get("code")
 
 
-class SubsonicSite(unittest.TestCase):
+class SubsonicSite(Site):
     """Tests that share a cluster, and an app that talks to its gateway."""
 
     @classmethod
@@ -170,23 +175,19 @@ class SubsonicSite(unittest.TestCase):
 
     @classmethod
     def fill(cls):
+        """Returns the number of media files."""
         write_library(cls.folder)
-
-    @classmethod
-    def wait_for_scan(cls):
-        cls.cluster.scanned(len(media_files(cls.folder)))
+        return len(media_files(cls.folder))
 
     @classmethod
     def setUpClass(cls):
-        cls.folder = pathlib.Path(tempfile.mkdtemp(prefix="hearth-subsonic-"))
-        cls.addClassCleanup(shutil.rmtree, cls.folder, ignore_errors=True)
-        cls.fill()
+        cls.folder = cls.work
+        count = cls.fill()
         cls.cluster = cls.make_cluster()
         cls.addClassCleanup(cls.cluster.close)
-        cls.cluster.start()
+        cls.cluster.start().scanned(count)
         login = cls.new_password("phone")
         cls.app = App(cls.cluster.request, login["user"], login["password"])
-        cls.wait_for_scan()
         everything = cls.app.get("search3", query="", songCount=500)
         cls.songs = {song["title"]: song["id"] for song in everything["song"]}
         cls.albums = {album["name"]: album["id"] for album in everything["album"]}
