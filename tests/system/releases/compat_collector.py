@@ -38,7 +38,7 @@ class CollectorSite(FamilySite):
         super().launch(name, *more, *(["--media-root", DISK] if name == "home" else []))
 
     def add_media(self):
-        media = self.folder / "media"
+        media = self.media
         for name, size in (("Small.mp4", "64x36"), ("Large.mkv", "128x72")):
             make(media / f"Films/Two Cuts (2016) - {name}", [f"color=teal:s={size}:r=1:d=4"])
         (media / "Music").mkdir()

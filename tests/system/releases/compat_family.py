@@ -41,7 +41,7 @@ class FamilySite(ServedSite):
 
     def add_media(self):
         super().add_media()
-        media = self.folder / "media"
+        media = self.media
         series = media / "Series/Harbour (2020)"
         for number, title in enumerate(("Pilot", "Storm"), 1):
             make(series / f"Harbour - S01E0{number} - {title}.mkv",

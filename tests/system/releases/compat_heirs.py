@@ -26,33 +26,28 @@ LATE_PLAY = "plays?changeId=" + "a1" * 16 + "&ageMs=7200000"
 class HeirsSite(FamilySite):
     """`credentials` has the secret of each link, and the id of each file that is gone."""
 
+    def home_flags(self):
+        return ["--lan", "off"]
+
     def start_home(self):
-        self.spawn(
-            "home",
-            "home",
-            "--standalone",
-            "--data",
-            HOME_PATH,
-            "--media",
-            MEDIA_PATH,
-            "--name",
-            "Attic",
-            "--lan",
-            "off",
-            "--admin",
-            "127.0.0.1:0",
-        )
+        self.spawn("home", "home", "--standalone", "--data", HOME_PATH, "--media", MEDIA_PATH,
+                   "--name", "Attic", "--admin", "127.0.0.1:0", *self.home_flags())
         self.logged("home", r"scan\.finished")
         self.home = json.loads(self.local("home", HOME_PORT, "homes"))["homes"][0]["id"]
         self.rescan()
 
+    def restart_home(self):
+        self.stop("home")
+        self.start_home()
+
+    def resume(self):
+        self.start_home()
+        self.restart_home()  # What the first start has migrated must last.
+
     def ask(self, path, method="GET", body=None):
-        return json.loads(
-            self.local(
-                "home", HOME_PORT, f"homes/{self.home}/{path}", method, body and json.dumps(body)
-            )
-            or "{}"
-        )
+        answer = self.local("home", HOME_PORT, f"homes/{self.home}/{path}", method,
+                            body and json.dumps(body))
+        return json.loads(answer or "{}")
 
     def rescan(self):
         run = self.ask("rescan", "POST")["run"]
@@ -64,8 +59,8 @@ class HeirsSite(FamilySite):
         source = f"sine={300 + number}:r=8000" if options else f"color=#{number:02}0000:s=32x32:r=1"
         made = make(self.work / f"{number}{path[-4:]}", [f"{source}:d={seconds}"], options)
         os.utime(made, (1_600_000_000 + number,) * 2)
-        (self.folder / "media" / path).parent.mkdir(parents=True, exist_ok=True)
-        shutil.move(made, self.folder / "media" / path)
+        (self.media / path).parent.mkdir(parents=True, exist_ok=True)
+        shutil.move(made, self.media / path)
 
     def files(self):
         return {
@@ -74,8 +69,9 @@ class HeirsSite(FamilySite):
             for item in self.ask(f"views/{view}")["items"]
         }
 
-    def link(self, name, item):
-        self.credentials[name] = self.ask("links", "POST", {"item": item})["url"].rsplit("/", 1)[1]
+    def link(self, name, item, **choices):
+        made = self.ask("links", "POST", {"item": item, **choices})
+        self.credentials[name] = made["url"].rsplit("/", 1)[1]
 
     def linked_files(self, name):
         def get(path):
@@ -114,7 +110,7 @@ class HeirsSite(FamilySite):
             self.add(path)
         self.rescan()
         for old, *_ in REPLACED.values():
-            (self.folder / "media" / old).unlink()
+            (self.media / old).unlink()
         self.rescan()
 
     def report(self):

@@ -15,6 +15,6 @@ class HiddenSite(PrivateSite):
             self.write(path)
         super().populate()
         self.ask(f"items/{self.item(UNWANTED)['id']}/rating", "PUT", {"rating": 2})
-        (self.folder / "media" / MARKER).touch()
+        (self.media / MARKER).touch()
         self.rescan()
         self.link("music folder", self.item(SHELF)["id"])

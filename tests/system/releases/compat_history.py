@@ -22,11 +22,13 @@ SETTINGS = {"followSymlinks": True, "publicUrl": "https://attic.example.org"}
 
 
 class HistorySite(LinksSite):
+    names_withheld_videos = False  # Whether a link's ZIP archive ends with a note on them.
+
     def populate(self) -> None:
         for path in (OVERWRITTEN, KEPT, SPARE[0], *RIVAL):
             self.write(path)
-        make(self.folder / "media" / LONG_FILM, ["color=teal:s=32x32:r=1:d=600"])
-        make_trip(self.folder / "media" / COAST, self.work)
+        make(self.media / LONG_FILM, ["color=teal:s=32x32:r=1:d=600"])
+        make_trip(self.media / COAST, self.work)
         super().populate()
         self.add_changes()
         self.add_guarded_links()
@@ -34,8 +36,7 @@ class HistorySite(LinksSite):
         for name, value in SETTINGS.items():
             self.local("home", HOME_PORT, "setup/settings", "PUT", json.dumps({name: value}))
             self.logged("home", r"(?s)node\.ready.*node\.ready")  # It restarts by itself.
-            self.stop("home")
-            self.start_home()
+            self.restart_home()
 
     def add_changes(self) -> None:
         """With those of `add_history`, the history gets an entry of every kind."""
@@ -59,11 +60,12 @@ class HistorySite(LinksSite):
         ]
         for method, path, body in changes:
             self.ask(path, method, body)
-        self.undo("rating")
+        self.undo("rating", film)
 
-    def undo(self, kind: str) -> None:
-        """Undoes the latest entry of that kind."""
-        entry = next(each for each in self.ask("history")["entries"] if each["kind"] == kind)
+    def undo(self, kind: str, item: str | None = None) -> None:
+        """Undoes the latest entry of that kind, and of that item if one is given."""
+        entry = next(each for each in self.ask("history")["entries"]
+                     if each["kind"] == kind and item in (None, each["item"]["id"]))
         self.ask(f"items/{entry['item']['id']}/undo", "POST", {"change": entry["id"]})
 
     def add_guarded_links(self) -> None:
@@ -71,14 +73,13 @@ class HistorySite(LinksSite):
         shots = [each["id"] for each in self.ask(f"items?parent={coast}")["items"]]
         album = self.ask("playlists", "POST", {"name": "Coast album", "items": shots})["id"]
         for name, item in (("hiding folder", coast), ("hiding album", album)):
-            link = self.ask("links", "POST", {"item": item, "originals": False})
-            self.credentials[name] = link["url"].rsplit("/", 1)[1]
+            self.link(name, item, originals=False)
         self.link("overwritten photo", self.item(OVERWRITTEN)["id"])
         self.link_playlist("overwritten entry", OVERWRITTEN, KEPT)
         self.link_playlist("spare", SPARE[0])
         self.link_playlist("rival", RIVAL[0])
         # `write` repeats its pictures once files have left, and a link takes no known content.
-        make(self.folder / "media" / SPARE[1], ["color=navy:s=32x32:r=1:d=4"])
+        make(self.media / SPARE[1], ["color=navy:s=32x32:r=1:d=4"])
         self.write(OVERWRITTEN)
         self.rescan()
 

@@ -16,10 +16,10 @@ from cluster import sha256
 from ffmpeg_tools import make
 from harness import plain_request
 from releases.compat_collector import CollectorSite
-from releases.compat_family import HOME_PATH, HOME_PORT, LAN_PORT
+from releases.compat_family import HOME_PORT, LAN_PORT
 from releases.compat_heirs import HeirsSite
 from releases.compat_served import unsigned
-from releases.compat_site import DAY, MEDIA_PATH
+from releases.compat_site import DAY
 
 FILM, VIDEO = "Films/Heath (2011).mkv", "Videos/Garden.mp4"
 PARTS = [f"Films/Long Day (2004) cd{part}.mkv" for part in (1, 2)]
@@ -70,18 +70,15 @@ class LinksSite(HeirsSite):
 
     at_tv = CollectorSite.at_tv
 
-    def start_home(self) -> None:
-        self.spawn("home", "home", "--standalone", "--data", HOME_PATH, "--media", MEDIA_PATH,
-                   "--name", "Attic", "--lan", "lo", "--admin", "127.0.0.1:0")
-        self.logged("home", r"scan\.finished")
-        self.home = json.loads(self.local("home", HOME_PORT, "homes"))["homes"][0]["id"]
-        self.rescan()
+    def home_flags(self) -> list[str]:
+        return ["--lan", "lo"]
 
     def write(self, path: str) -> None:
         """No two files have the same picture or sound."""
         number = len(list(self.folder.glob("media/**/*.*")))
-        file = self.folder / "media" / path
-        source, options = f"color=#{number * 4:02x}0000:s=32x32:r=1:d=4", ""
+        file = self.media / path
+        green, red = divmod(number * 4, 256)
+        source, options = f"color=#{red:02x}{green * 64:02x}00:s=32x32:r=1:d=4", ""
         if file.suffix == ".jpg":
             options = "-frames:v 1"
         elif file.suffix == ".mp3":
@@ -136,7 +133,7 @@ class LinksSite(HeirsSite):
         return {"files": sorted(set(map(sha256, files))), "zip": sorted(map(sha256, members))}
 
     def digests(self, paths: list[str]) -> list[str]:
-        return sorted(sha256((self.folder / "media" / path).read_bytes()) for path in paths)
+        return sorted(sha256((self.media / path).read_bytes()) for path in paths)
 
     def as_app(self, path: str, body: dict[str, Any] | None = None) -> Any:
         """Asks the LAN address as a Jellyfin app does."""
@@ -153,8 +150,8 @@ class LinksSite(HeirsSite):
         for path in dict.fromkeys(paths):
             if path not in LATER:
                 self.write(path)
-        (self.folder / "media" / ROAD).write_text("Singles/Reef.mp3\nTides/CD1/Ebb.mp3\n")
-        os.utime(self.folder / "media" / ROAD, (1_600_000_000,) * 2)
+        (self.media / ROAD).write_text("Singles/Reef.mp3\nTides/CD1/Ebb.mp3\n")
+        os.utime(self.media / ROAD, (1_600_000_000,) * 2)
         self.start_home()
         self.add_history()
         self.add_links()
@@ -165,7 +162,7 @@ class LinksSite(HeirsSite):
         (self.folder / "away").mkdir()
         for former, _ in HEIRS.values():
             self.credentials[former] = self.item(former)["id"]
-            (self.folder / "media" / former).rename(self.away(former))
+            (self.media / former).rename(self.away(former))
         self.rescan()
         (link,) = (each for each in self.ask("links")["links"]
                    if each["title"] == "confirmed entry")

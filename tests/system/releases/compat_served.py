@@ -17,7 +17,7 @@ from ffmpeg_tools import make
 from harness import plain_request
 from home.https_site import make_certificate
 from library.music.subsonic_site import App
-from releases.compat_site import DAY, HTTP, VersionedSite, without
+from releases.compat_site import DAY, HOUSEHOLDS, HTTP, VersionedSite, without
 from suite import PATIENCE
 
 # The ports are fixed because the stored invitation, permit and certificate state name them.
@@ -89,7 +89,7 @@ class ServedSite(VersionedSite):
         shutil.copy(ca / "current_root.pem", self.folder / "root.pem")
 
     def add_media(self):
-        media = self.folder / "media"
+        media = self.media
         for hertz, (name, tags) in enumerate(TRACKS.items(), 440):
             (self.work / "tags").write_text(";FFMETADATA1\n" + "".join(
                 f"{key}={value}\n".replace(";", "\\;") for key, value in tags.items()))
@@ -140,6 +140,12 @@ class ServedSite(VersionedSite):
         self.scanned("bob-gateway")
         self.home = self.scanned("ann-gateway")["id"]
         wait_for("the home at the edge", is_served, pause=0.3)
+
+    def resume(self):
+        """Starts the server and the households on the folders that are there."""
+        self.serve()
+        self.start(*HOUSEHOLDS)
+        self.wait_until_reachable()
 
     def populate(self):
         super().populate()

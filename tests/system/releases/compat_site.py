@@ -1,6 +1,6 @@
 """Servers and two households whose roles can each run another version of the program.
 
-Only commands and flags of the oldest supported version are used.
+Only commands and flags that the previous release has too are used.
 """
 
 import json
@@ -11,7 +11,9 @@ import shutil
 import signal
 import struct
 import subprocess
+import time
 
+from clocks import Clocks
 from cluster import MEDIA, PROGRAM, settle, sha256, wait_for, work_pending
 from suite import PATIENCE
 
@@ -34,11 +36,10 @@ COMMANDS = {
     **{name: ["gateway", "--http", HTTP[name]] for name in HTTP if name != "up"},
 }
 DAY = 86_400  # Seconds.
-TESTS = pathlib.Path(__file__).resolve().parents[2]
 # The ids of a playlist file of 0d02da35, and of its two songs.
 FOLK_NSP = "19bd15cae87b74d09235d1160dfe7dee"
 ETE, FRUEHLING = "7311b5a5a79fb1664668e3a189562b83", "29dd1f263f267aadeaa1b19c7962bf9b"
-GOLDEN = TESTS / "golden/folders"
+GOLDEN = pathlib.Path(__file__).resolve().parents[2] / "golden/folders"
 
 
 def without(entries, *keys):
@@ -62,7 +63,8 @@ def corrected(record):
 def known_part(actual, expected):
     """Returns `actual` without the JSON fields that were added after `expected` was recorded."""
     if isinstance(actual, dict) and isinstance(expected, dict):
-        if "coverArt" in actual:  # The id of a cover has gained a stamp after a hyphen.
+        # The id of a cover has gained a stamp after a hyphen, which the early releases lack.
+        if "coverArt" in actual and "-" not in expected.get("coverArt", ""):
             actual = actual | {"coverArt": actual["coverArt"].partition("-")[0]}
         return {key: known_part(actual[key], expected[key]) for key in expected if key in actual}
     if isinstance(actual, list) and isinstance(expected, list) and len(actual) == len(expected):
@@ -76,6 +78,7 @@ class VersionedSite:
     def __init__(self, work, program):
         self.work, self.folder = work, work / "site"
         self.folder.mkdir()
+        self.media = self.folder / "media"
         self.programs = dict.fromkeys(ROLES, program)
         self.processes = {}
         self.has_gauge = True  # Whether HEARTH_PROGRAM has it. An earlier release does not.
@@ -92,11 +95,13 @@ class VersionedSite:
 
     def shift_clock(self, seconds):
         """Shifts the wall clock of every program that starts from now on."""
-        library, offsets = self.work / "clock_shift.so", self.work / "clocks"
-        subprocess.run(["cc", "-shared", "-fPIC", "-o", library, TESTS / "journeys/clock_shift.c"],
-                       check=True)
-        offsets.write_bytes(struct.pack("3q", round(seconds * 1000), 0, 0))
-        self.environment.update(LD_PRELOAD=str(library), CLOCK_SHIFT_FILE=str(offsets))
+        clocks = Clocks(self.work)
+        clocks.file.write_bytes(struct.pack("3q", round(seconds * 1000), 0, 0))
+        self.environment.update(clocks.environment)
+
+    def resume_clock(self, at):
+        """Shifts the wall clock to the Unix time `at`."""
+        self.shift_clock(at - time.time())
 
     def run(self, role, *arguments, check=True):
         """Returns the output. With `check` off, a failure returns None."""
@@ -187,8 +192,8 @@ class VersionedSite:
 
     def add_media(self):
         for name, sample in SAMPLES.items():
-            (self.folder / "media" / name).parent.mkdir(parents=True, exist_ok=True)
-            shutil.copy(MEDIA / sample, self.folder / "media" / name)
+            (self.media / name).parent.mkdir(parents=True, exist_ok=True)
+            shutil.copy(MEDIA / sample, self.media / name)
 
     def populate(self):
         """Ann has a home, revokes a gateway, and shares her photos, but no longer her music."""
@@ -206,8 +211,7 @@ class VersionedSite:
         self.scanned("ann-gateway")
         self.person("ann", "share", "create", "Attic:Music", "--to", "bob", "--yes")
         self.end_share()
-        whole = ["--originals"] * (b"--originals" in self.run("client", "share", "create", "-h"))
-        self.person("ann", "share", "create", "Attic:Photos", "--to", "bob", "--yes", *whole)
+        self.person("ann", "share", "create", "Attic:Photos", "--to", "bob", "--yes", "--originals")
         self.pair("bob", "bob-gateway")
 
     def end_share(self):

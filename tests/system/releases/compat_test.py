@@ -1,354 +1,182 @@
-"""Today's program opens the data folders that the released commits wrote."""
+"""Today's program opens the data folders and the backups that the releases wrote.
+
+Each row of `RELEASES` gives a test class for each way in which it is opened, such as
+`Backup_c8f1df08`. tests/golden/folders/README.md says what the archives hold.
+"""
 
 import json
+import shutil
+import subprocess
 import unittest
+from collections.abc import Callable
 
-from cluster import sha256
-from releases.compat_cases import FoldersTest, restore, unpacked
-from releases.compat_collector import CAN_MOUNT, DISK, CollectorSite
+from access.placed_media import make_trip
+from cluster import PROGRAM
+from harness import Site
+from outputs import upnp
+from releases import home_checks as home
+from releases import server_checks as server
+from releases.checks import Checks, Report
+from releases.compat_collector import CAN_MOUNT, CollectorSite
 from releases.compat_family import HOME_PORT, FamilySite
-from releases.compat_heirs import LATE_PLAY, REPLACED, HeirsSite
-from releases.compat_served import REFUSALS, ServedSite
-from releases.compat_site import HOUSEHOLDS, SERVERS, VersionedSite, known_part
-from suite import long_only
+from releases.compat_heirs import HeirsSite
+from releases.compat_hidden import HiddenSite
+from releases.compat_history import HistorySite
+from releases.compat_links import LinksSite
+from releases.compat_operated import OperatedSite
+from releases.compat_private import PrivateSite
+from releases.compat_revoked import EARLIER_BACKUP, RevokedSite
+from releases.compat_served import ServedSite
+from releases.compat_site import GOLDEN, VersionedSite, corrected
+from suite import sweep
 
 
-def start_served(site):
-    site.serve()
-    site.start(*HOUSEHOLDS)
-    site.wait_until_reachable()
+def restore(site: VersionedSite, file: str) -> None:
+    shutil.rmtree(site.folder / "home")
+    site.run("home", "backup", "restore", file, "--keep-access", "--data", "home")
 
 
-class OldFoldersTest(FoldersTest):
-    def setUp(self):
-        self.site, self.recorded = self.enterContext(unpacked("87576f2", VersionedSite, "--touch"))
-
-    def test_servers_and_households_keep_their_content_and_accept_changes(self):
-        site = self.site
-        site.sign()  # The stored list has expired, and its operator signs lists by hand.
-        site.start(*SERVERS)
-        site.start(*HOUSEHOLDS)
-        self.assert_recorded("households", site.content())
-
-        site.person("visitor", "account", "login", "ann", "--password-file", "password")
-        site.end_share()
-        site.stop(*HOUSEHOLDS, *SERVERS)
-        site.start(*SERVERS)
-        site.start("home", "ann-gateway")
-        self.assertEqual(site.person("ann", "share", "ls")["given"], [])
-        library = self.recorded["households"]["ann"]["library"]
-        self.assertEqual(known_part(site.library("ann-gateway"), library), library)
-
-    def test_the_folder_of_hearth_up_keeps_its_home_and_library(self):
-        self.site.start_up()
-        self.assert_recorded("up", self.site.library("up"))
-        self.site.stop("up")
+def stopped(_: VersionedSite) -> None:
+    """The cases start what they need."""
 
 
-class ServedFoldersTest(FoldersTest):
-    def test_a_server_and_its_households_keep_their_content_and_credentials(self):
-        site, self.recorded = self.enterContext(unpacked("9c91c23", ServedSite))
-        start_served(site)
-        self.assert_recorded("report", site.report())
-        self.assertEqual(site.refusals(), REFUSALS)
-
-        # What today's program has converted or probed again must also be read back.
-        site.through("ann-gateway", "library", "rescan")
-        site.scanned("ann-gateway")
-        site.stop(*HOUSEHOLDS, "serve")
-        start_served(site)
-        self.assert_recorded("report", site.report())
-
-        site.person("visitor", "account", "login", "ann", "--password-file", "password",
-                    "--join", "invitation")
-        sign_up = ("account", "create", "cy", "--recovery-key-file", "cy.recovery-key", "--join")
-        with self.assertRaisesRegex(AssertionError, "was replaced"):
-            site.person("late", *sign_up, "replaced-invitation")
-        site.person("cy", *sign_up, "invitation")
-        site.start("lost-gateway")
-        with self.assertRaisesRegex(AssertionError, "this device was revoked"):
-            site.through("lost-gateway", "library", "ls")
+def folder(site: ServedSite) -> None:
+    site.resume()
 
 
-def titles(items):
-    return [item["title"] for item in items]
+def backup(site: ServedSite) -> None:
+    restore(site, "home.hearth-backup")
+    site.resume()
 
 
-def values(items, field):
-    return {item["title"]: item[field] for item in items}
+def first_start(site: HeirsSite) -> None:
+    """The cases change the home, right after it has migrated its folder."""
+    site.start_home()
 
 
-class OwnersData:
-    """Ann's personal data of e1f06621, which the home with the data folder `data` must show."""
-
-    data = "home"
-
-    @classmethod
-    def ask(cls, path):
-        return json.loads(cls.site.local(cls.data, HOME_PORT, f"homes/{cls.site.home}/{path}"))
-
-    def view(self, name):
-        return self.ask(f"views/{name}")["items"]
-
-    def test_playlists_keep_their_order(self):
-        self.assertEqual({each["title"]: titles(self.ask(f"items?parent={each['id']}")["items"])
-                          for each in self.view("playlists")},
-                         {"Montag früh": ["Été <live>", "Песня",
-                                          "Frühling", "Été <live>"],
-                          "Road": ["Песня", "Frühling"]})
-
-    def test_favourites(self):
-        self.assertCountEqual(titles(self.view("favourites")),
-                              ["Frühling", "Årstider", "Åsa Söder", "Shore"])
-
-    def test_ratings(self):
-        self.assertEqual(values(self.view("rated"), "rating"), {"Frühling": 5, "Årstider": 4})
-
-    def test_play_counts(self):
-        self.assertEqual(values(self.view("most-played"), "playCount"),
-                         {"Frühling": 2, "Песня": 1, "Finale": 1, "Pilot": 1})
-
-    def test_a_play_that_was_reported_late_keeps_its_date(self):
-        self.assertEqual(values(self.view("history"), "playedAt")["Finale"],
-                         "2021-03-04T05:06:07Z")
-
-    def test_positions(self):
-        self.assertEqual(values(self.view("resume"), "positionMs"),
-                         {"Été <live>": 700, "Holiday": 1200})
-
-    def test_watched_marks(self):
-        self.assertEqual({each["title"]: each.get("playCount") for each in self.view("episodes")},
-                         {"Pilot": 1, "Storm": None})
-
-    def test_languages(self):
-        self.assertEqual(self.ask("languages")["languages"], {"sound": "deu", "subtitles": "en"})
-
-    def test_the_queue(self):
-        queue = self.ask("queue")
-        self.assertEqual((titles(self.view("queue")), queue["index"], queue["positionMs"]),
-                         (["Песня", "Frühling"], 1, 300))
+def later_photos(site: HeirsSite) -> None:
+    make_trip(site.media / "Later", site.work)
+    site.start_home()
 
 
-class WholeHome(OwnersData):
-    """All else that the home of e1f06621 has stored."""
-
-    def seen_by(self, login, view):
-        return self.site.as_login(login, f"views/{view}")["items"]
-
-    def test_it_reports_what_the_release_reported(self):
-        self.assert_recorded("report", self.site.report())
-
-    def test_persons_and_their_folders(self):
-        self.assertEqual({person["name"]: titles(self.ask(f"items/{folder}")
-                                                 for folder in person["folders"])
-                          for person in self.ask("persons")["persons"]},
-                         {"Ben": ["Årstider"], "Cleo": []})
-
-    def test_a_limited_person_sees_only_his_folder(self):
-        self.assertCountEqual(titles(self.seen_by("Ben", "recent")), ["Frühling", "Été <live>"])
-
-    def test_each_person_and_the_guest_have_their_own_ratings(self):
-        self.assertEqual({login: values(self.seen_by(login, "rated"), "rating")
-                          for login in ("Ben", "Cleo", "guest")},
-                         {"Ben": {"Frühling": 1}, "Cleo": {"Песня": 3},
-                          "guest": {"Holiday": 2}})
-
-    def test_the_app_password_of_a_person_shows_his_playlists(self):
-        self.assertEqual([each["name"] for each in self.site.use("app Ben")["playlists"]],
-                         ["Bedtime"])
-
-    def test_an_imported_favourite_without_a_file_stays_missing(self):
-        self.assertEqual(values(self.seen_by("Cleo", "favourites"), "missing"), {"Lost": True})
-
-    def test_a_link_plays_its_file(self):
-        (file,) = self.site.folder.glob("media/Series/*/*Pilot.mkv")
-        self.assertEqual(self.site.use("link episode"),
-                         [{"title": "Pilot", "sha256": sha256(file.read_bytes())}])
-
-    def test_a_link_names_the_login_that_created_it(self):
-        logins = {login["name"]: login["id"] for login in self.ask("logins")["logins"]}
-        (link,) = (each for each in self.ask("links")["links"] if each["title"] == "Pilot")
-        self.assertEqual(link["createdBy"][-1], logins["owner"])
-
-    def test_the_edge_refuses_only_ended_and_lan_only_credentials(self):
-        self.assertEqual(self.site.refusals(), {**REFUSALS, "login Dan": 401, "login wifi": 401})
-
-    def test_a_lan_only_login_works_at_the_lan_address(self):
-        self.assertEqual(self.site.at_lan("homes")[0], 200)
-
-    def test_the_switches_for_screens(self):
-        self.assertEqual(self.site.screen_settings(),
-                         {"shortAddress": True, "phonesUseRenderers": True})
+def earlier_backup(site: RevokedSite) -> None:
+    """Today's program learns the record of revocations, and then restores what lacks them."""
+    site.start_home()
+    site.stop("home")
+    restore(site, EARLIER_BACKUP)
+    site.start_home()
 
 
-class FamilyTest(FoldersTest):
-    """The tests of one class only read, so they share one running site."""
+def backup_then_earlier_backup(site: RevokedSite) -> None:
+    restore(site, "home.hearth-backup")
+    earlier_backup(site)
+
+
+def new_home(site: FamilySite) -> None:
+    """Imports the personal data. Under another path the files have other ids, so the import must
+    find them by their tags."""
+    def ask(path: str) -> dict:
+        return json.loads(site.local("fresh", HOME_PORT, path))
+
+    site.spawn("fresh", "home", "--standalone", "--data", "fresh", "--lan", "off",
+               "--admin", "127.0.0.1:0", "--media", site.media)
+    site.logged("fresh", r"scan\.finished")
+    site.home = ask("homes")["homes"][0]["id"]
+    site.settle(lambda: ask(f"homes/{site.home}/scan"), "fresh")
+    site.imported = json.loads(site.run(
+        "client", "personal", "import", "personal.json", "--json",
+        "--to", f"http://127.0.0.1:{HOME_PORT}", "--token-file", "fresh/token"))
+
+
+def folder_and_backup(*groups: type[Checks]) -> dict[Callable, tuple[type[Checks], ...]]:
+    return {folder: groups, backup: groups}
+
+
+SINCE_0_8 = (Report, home.Links, home.History, home.Private)
+SINCE_0_10 = (*SINCE_0_8, home.Hidden, home.Revocations, home.AfterRevocations, home.Merged,
+              home.StatedPlaces)
+CHANGES = (home.LinksChanges, home.HistoryChanges)
+# By the name of an archive: its scenario, and the groups of checks for each way to open it.
+RELEASES = {
+    "87576f2": (VersionedSite, {stopped: [server.Founded]}),
+    "9c91c23": (ServedSite, {folder: [server.Served]}),
+    "e1f06621": (FamilySite, {
+        folder: [Report, server.WholeHome, server.AccountsExport],
+        # WholeHome reads each kind of data, and the next row compares the report of a backup.
+        backup: [server.WholeHome, *sweep([], [Report])],
+        new_home: [server.ImportedData]}),
+    "0d02da35": (CollectorSite, folder_and_backup(Report, server.Collection)),
+    "221f6e1e": (HeirsSite, folder_and_backup(Report, home.Heirs)),
+    "cb2f41ca": (LinksSite, {
+        **folder_and_backup(Report, home.Links),
+        first_start: [home.LinksChanges]}),
+    "8bcf09d5": (HistorySite, {
+        **folder_and_backup(home.ReorderedReport, home.Links, home.History),
+        first_start: CHANGES,
+        later_photos: [home.UnstatedPlaces]}),
+    "bfa0fdaa": (PrivateSite, {**folder_and_backup(*SINCE_0_8), first_start: CHANGES}),
+    "c8f1df08": (HiddenSite, {
+        **folder_and_backup(*SINCE_0_8, home.Hidden),
+        first_start: [*CHANGES, home.HiddenChanges]}),
+    "0c8b7813": (RevokedSite, {
+        folder: [*SINCE_0_10, home.PausedCopy],
+        backup: SINCE_0_10,
+        first_start: [*CHANGES, home.HiddenChanges, home.StatedPlacesChanges],
+        earlier_backup: [home.Revocations, home.Merged],
+        backup_then_earlier_backup: [home.Revocations, home.Merged]}),
+    "0c8b7813-served": (OperatedSite, {
+        folder: [server.OperatorsHistory],
+        stopped: [server.RetentionNotes]}),
+}
+
+
+class Opened(Site):
+    """The cases of a class share the site, which `way` has opened."""
+
+    archive: str
+    scenario: type[VersionedSite]
+    way: Callable
 
     @classmethod
-    def setUpClass(cls):
-        cls.site, cls.recorded = cls.enterClassContext(unpacked("e1f06621", FamilySite))
+    def setUpClass(cls) -> None:
+        if cls.scenario is CollectorSite and not CAN_MOUNT:
+            raise unittest.SkipTest("the added folder needs a mount namespace")
+        if cls.scenario is RevokedSite and not upnp.has_own_network():
+            raise unittest.SkipTest("the approved network needs a network namespace of its own")
+        cls.site = cls.enterClassContext(cls.scenario(cls.work, PROGRAM))
+        cls.recorded = json.loads((GOLDEN / f"{cls.archive}.json").read_bytes(),
+                                  object_hook=corrected)
+        is_dated = "writtenAt" in cls.recorded
+        subprocess.run(["tar", "-xf", GOLDEN / f"{cls.archive}.tar.xz", "-C", cls.work,
+                        *([] if is_dated else ["--touch"])], check=True)
+        if is_dated:
+            cls.site.credentials = cls.recorded["credentials"]
+            # Logins, links and certificates expire, so the programs resume a minute after they
+            # stopped.
+            cls.site.resume_clock(cls.recorded["writtenAt"] + 60)
+        cls.is_restored = cls.way is backup
+        cls.way(cls.site)
 
 
-class FamilyFoldersTest(WholeHome, FamilyTest):
-    @classmethod
-    def setUpClass(cls):
-        super().setUpClass()
-        start_served(cls.site)
-
-    def test_a_dry_run_finds_the_export_of_the_accounts_whole(self):
-        planned = json.loads(self.site.run(
-            "serve", "cluster", "restore", "--from", self.site.folder / "exports", "--key",
-            "exports.key", "--cluster", "server/cluster.toml", "--dry-run", "--json"))
-        self.assertEqual(
-            (planned["missing"], planned["serverFiles"],
-             [group["lastIndex"] for group in planned["groups"]]),
-            ([], ["cluster.toml", "edge.toml", "invitation"],
-             [10, 3, 9, 3, 3, 1, 1, 1, 3, 1, 25, 3, 3, 1, 3, 1]))
+def class_for(archive: str, way: Callable) -> type[Opened]:
+    scenario, groups = RELEASES[archive]
+    name = f"{way.__name__.title().replace('_', '')}_{archive.replace('-', '_')}"
+    return type(name, (*groups[way], Opened),
+                {"archive": archive, "scenario": scenario, "way": way})
 
 
-class FamilyBackupTest(WholeHome, FamilyTest):
-    @classmethod
-    def setUpClass(cls):
-        super().setUpClass()
-        restore(cls.site)
-        start_served(cls.site)
-
-    # The other cases read each kind of data, and CollectorBackupTest compares a whole report.
-    test_it_reports_what_the_release_reported = long_only(
-        WholeHome.test_it_reports_what_the_release_reported)
+globals().update({case.__name__: case for case in (
+    class_for(archive, way) for archive, (_, ways) in RELEASES.items() for way in ways)})
 
 
-class FamilyImportTest(OwnersData, FamilyTest):
-    data = "fresh"
+class TableTest(unittest.TestCase):
+    def test_every_archive_has_a_row(self) -> None:
+        self.assertCountEqual([f"{name}.tar.xz" for name in RELEASES],
+                              [path.name for path in GOLDEN.glob("*.xz")])
 
-    @classmethod
-    def setUpClass(cls):
-        super().setUpClass()
-        site = cls.site
-        # Under another path the files have other ids, so the import must find them by their tags.
-        site.spawn("fresh", "home", "--standalone", "--data", "fresh", "--lan", "off",
-                   "--admin", "127.0.0.1:0", "--media", site.folder / "media")
-        site.logged("fresh", r"scan\.finished")
-        site.home = json.loads(site.local("fresh", HOME_PORT, "homes"))["homes"][0]["id"]
-        site.settle(lambda: cls.ask("scan"), "fresh")
-        cls.imported = json.loads(site.run(
-            "client", "personal", "import", "personal.json", "--json",
-            "--to", f"http://127.0.0.1:{HOME_PORT}", "--token-file", "fresh/token"))
-
-    def test_every_item_is_found(self):
-        self.assertEqual(self.imported["missing"], [])
-
-
-@unittest.skipUnless(CAN_MOUNT, "the added folder needs a mount namespace")
-class CollectorFoldersTest(FoldersTest):
-    """What 0d02da35 stores beyond the earlier releases."""
-
-    @classmethod
-    def setUpClass(cls):
-        cls.site, cls.recorded = cls.enterClassContext(unpacked("0d02da35", CollectorSite))
-        cls.prepare()
-        start_served(cls.site)
-
-    @classmethod
-    def prepare(cls):
-        pass
-
-    def playlists(self, login):
-        def items(path):
-            return self.site.as_login(login, path)["items"]
-
-        return {each["title"]: titles(items(f"items?parent={each['id']}"))
-                for each in items("views/playlists")}
-
-    def test_it_reports_what_the_release_reported(self):
-        self.assert_recorded("report", self.site.report())
-
-    def test_smart_playlists_choose_their_songs(self):
-        playlists = self.playlists("owner")
-        self.assertEqual((playlists["Best"], playlists["Folk"]),
-                         (["Frühling"], ["Frühling", "Été <live>"]))
-
-    def test_each_person_sees_of_a_family_playlist_what_they_may_see(self):
-        self.assertEqual([self.playlists(login)["For all"] for login in ("Cleo", "Ben")],
-                         [["Encore", "Frühling"], ["Frühling"]])
-
-    def test_an_import_keeps_its_plays_and_its_playlist(self):
-        played = self.site.as_login("Cleo", "views/most-played")["items"]
-        self.assertEqual(values(played, "playCount")["Encore"], 7)
-        self.assertEqual(self.playlists("Cleo")["Brought along"], ["Encore", "Never here"])
-
-    def test_a_film_keeps_its_versions_and_their_marks(self):
-        film = self.site.api("ann", "search?q=cuts")["items"][0]
-        versions = self.site.api("ann", f"items/{film['id']}")["versions"]
-        self.assertCountEqual([version["height"] for version in versions], [36, 72])
-        self.assertEqual((film["rating"], film["positionMs"]), (3, 1500))
-
-    def test_the_added_folder_is_served(self):
-        folders = self.site.manage("folders")["folders"]
-        self.assertIn(f"{DISK}/More", [each["path"] for each in folders])
-
-    def test_the_tv_signs_in_and_lists_the_films_of_its_person(self):
-        self.assertEqual(self.site.films_on_tv(), ["Holiday", "Two Cuts"])
-
-
-class CollectorBackupTest(CollectorFoldersTest):
-    @classmethod
-    def prepare(cls):
-        restore(cls.site)
-
-
-class HeirsFolderTest(FoldersTest):
-    """What 221f6e1e stores beyond the earlier releases."""
-
-    @classmethod
-    def setUpClass(cls):
-        cls.site, cls.recorded = cls.enterClassContext(unpacked("221f6e1e", HeirsSite))
-        cls.prepare()
-        cls.site.start_home()
-        cls.site.stop("home")  # What the first start has migrated must last.
-        cls.site.start_home()
-
-    @classmethod
-    def prepare(cls):
-        pass
-
-    def test_it_reports_what_the_release_reported(self):
-        self.assert_recorded("report", self.site.report())
-
-    def test_a_late_play_that_comes_again_counts_once(self):
-        song = self.site.files()["Tide.mp3"]["id"]
-        self.assertEqual(self.site.ask(f"items/{song}/{LATE_PLAY}", "POST")["playCount"], 1)
-
-    def test_an_older_change_gives_way_to_a_stored_one(self):
-        song = self.site.files()["Reef.mp3"]["id"]
-        answer = self.site.ask(f"items/{song}/favourite?ageMs=9000000", "DELETE")
-        self.assertIn("favouriteAt", answer)
-
-    def test_links_keep_upgrades_and_lose_what_the_release_had_guessed(self):
-        self.assertEqual({name: self.site.linked_files(name) for name in self.recorded["links"]},
-                         self.recorded["links"] | {"Leaked": [], "Split away": [],
-                                                   "Quay": ["Quay S01E01.mkv"]})
-
-    def test_the_owner_is_asked_about_the_links_that_withhold_files(self):
-        links = self.site.ask("links")["links"]
-        self.assertCountEqual([each["title"] for each in links if each.get("needsCheck")],
-                              ["Leaked", "Split away", "Upgraded"])
-
-    def test_a_former_id_leads_to_its_heir(self):
-        former = self.site.credentials[REPLACED["Upgraded"][0]]
-        heir = self.site.ask(f"items/{former}?followHeirs=true")
-        self.assertEqual(heir["fileName"], "Fox (2015) - 4K.mkv")
-
-    def test_the_older_of_two_namesakes_keeps_the_id_and_the_marks_of_their_series(self):
-        series = self.site.ask(f"items/{self.site.credentials['series']}")
-        self.assertEqual((series["id"], series["episodeCount"], "favouriteAt" in series),
-                         (self.site.files()["Quay S01E01.mkv"]["seriesId"], 1, True))
-
-
-class HeirsBackupTest(HeirsFolderTest):
-    @classmethod
-    def prepare(cls):
-        restore(cls.site)
+    def test_every_group_is_in_a_row(self) -> None:
+        self.assertEqual([group for group in Checks.__subclasses__()
+                          if not group.__subclasses__()], [])
 
 
 if __name__ == "__main__":

@@ -15,7 +15,9 @@ from releases.compat_heirs import REPLACED, HeirsSite
 from releases.compat_hidden import HiddenSite
 from releases.compat_history import HistorySite
 from releases.compat_links import CHOSEN, HEIRS, LinksSite
+from releases.compat_operated import OperatedSite
 from releases.compat_private import PrivateSite
+from releases.compat_revoked import RevokedSite
 from releases.compat_served import ServedSite
 from releases.compat_site import DAY, HOUSEHOLDS, SERVERS, VersionedSite
 
@@ -60,6 +62,12 @@ def record_family(site):
     return record_served(site, write_files)
 
 
+def record_operated(site):
+    content = record_served(site)
+    site.replace_invitation("while it was down")
+    return content
+
+
 def record_standalone(site, names, read_link):
     site.populate()
     content = {"report": site.report(), "credentials": site.credentials,
@@ -87,7 +95,8 @@ LAYOUTS = {"founded": (VersionedSite, record_founded), "served": (ServedSite, re
            "family": (FamilySite, record_family), "collector": (CollectorSite, record_family),
            "heirs": (HeirsSite, record_heirs), "links": (LinksSite, record_links),
            "history": (HistorySite, record_links), "private": (PrivateSite, record_links),
-           "hidden": (HiddenSite, record_links)}
+           "hidden": (HiddenSite, record_links), "revoked": (RevokedSite, record_links),
+           "operated": (OperatedSite, record_operated)}
 
 
 def write(layout, stem):

@@ -15,7 +15,8 @@ TODAY = json.loads((SOURCE / "nodes/home/api/openapi.json").read_text())
 FOLDERS = {"87576f2": "nodes/gateway", "9c91c23": "nodes/api", "e1f06621": "nodes/home/api",
            "0d02da35": "nodes/home/api", "221f6e1e": "nodes/home/api",
            "cb2f41ca": "nodes/home/api", "8bcf09d5": "nodes/home/api",
-           "bfa0fdaa": "nodes/home/api", "c8f1df08": "nodes/home/api"}
+           "bfa0fdaa": "nodes/home/api", "c8f1df08": "nodes/home/api",
+           "0c8b7813": "nodes/home/api"}
 
 
 class OpenApiTest(unittest.TestCase):
