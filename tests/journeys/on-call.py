@@ -192,7 +192,7 @@ class Week:
             self.olga.hearth("account", "suspend", name, "--reason", f"{name} asks for erasure")
             assert_refused(self.olga, *erasure, code=AUTH, saying="7 days")
 
-    @step("A week passes, and one server comes back with the previous release")
+    @step("A week passes, and one server comes back with release 0.9")
     def pass_a_week(self):
         machines = (*self.homes.values(), *self.servers.running.values())
         self.servers.ahead_s = 7 * 24 * 3600
