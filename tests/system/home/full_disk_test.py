@@ -9,7 +9,7 @@ import sys
 import unittest
 
 from cluster import wait_for
-from harness import plain_request
+from harness.clients import Client
 from home.revocations_site import FamilyTest
 from suite import long_only
 
@@ -47,7 +47,7 @@ class FullDiskTest(FamilyTest):
         track = pc.view("tracks")[0]
         for url in (track["mediaUrl"], track["thumbnailUrl"],
                     track["transcodeUrl"] + "?format=lpcm"):
-            self.assertEqual(plain_request(pc.port, url.removeprefix(pc.page.origin))[0], 200, url)
+            self.assertEqual(Client(pc.page.origin).send("GET", url)[0], 200, url)
         self.assertIn("make room", pc.finding("disk"))
         pc.operate("backup", "create", self.work / "rescued")
 

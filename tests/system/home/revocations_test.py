@@ -84,7 +84,7 @@ class CopyTest(FamilyTest):
 
     def test_a_revoked_device_waits_for_the_server_after_a_folder_is_put_back(self):
         flags = self.joining()
-        pc, laptop = self.pc.up(*flags, "--media", self.music).settle(), self.home("laptop")
+        pc, laptop = self.pc.up(*flags, "--media", self.music).settle(), self.machine("laptop")
         laptop.start_gateway(flags[1], pc)
         wait_for("the device", lambda: "Dawn" in laptop.attempt("library", "ls").stdout, pause=0.5)
         link = laptop.ask("link", "create", pc.view("tracks")[0]["id"])
