@@ -50,8 +50,8 @@ class ScrobbleTest(OutsideSite):
         self.assertEqual(ben.send("GET", "/api/v1/scrobbling?person=Cy")[0], 403)
         self.pc.run("scrobble", "status", "--person", "Nobody", code=NOT_FOUND)
         for phone in (cy, ben):
-            phone.call("POST", f"{phone.home}/items/{self.songs['Two']}/plays",
-                       {"playedAt": "2023-11-14T22:13:25Z"})
+            phone.at_home("POST", f"items/{self.songs['Two']}/plays",
+                          {"playedAt": "2023-11-14T22:13:25Z"})
         self.subsonic("scrobble", id=self.songs["Two"], submission="false")
         self.play("Memo", NOON - 1)
         self.play("One", NOON)
@@ -73,12 +73,12 @@ class ScrobbleTest(OutsideSite):
         self.pc.process.wait()
         self.services.faults[SERVER] = lambda _: (200, b"<html>Welcome</html>")
         self.start()
-        self.until("a problem", lambda: "problem" in self.ask("scrobble", "status"))
+        self.until("a problem", lambda: "problem" in self.pc.page.get("scrobbling"))
         self.assertEqual(self.ask("scrobble", "status")["waiting"], 3)
         self.services.faults.clear()
         # The play of 1970 fails the batch, and must not hold back the others.
         self.arrived("ann", ("One", NOON), ("Two", NOON + 200))
-        self.until("an empty queue", lambda: self.ask("scrobble", "status")["waiting"] == 0)
+        self.until("an empty queue", lambda: self.pc.page.get("scrobbling")["waiting"] == 0)
 
     def test_a_rate_limit_is_waited_for(self):
         self.turn_on()
@@ -120,7 +120,7 @@ class ScrobbleTest(OutsideSite):
         self.rescan()
         self.turn_on()
         phone, before = self.phone(), time.time()
-        phone.call("POST", f"{phone.home}/items/{self.ids()['Long']}/plays?ageMs=100000")
+        phone.at_home("POST", f"items/{self.ids()['Long']}/plays?ageMs=100000")
         after = time.time()
         self.until("the play", lambda: self.services.listens)
         [(_, listen)] = self.services.listens

@@ -24,8 +24,8 @@ class TmdbTest(OutsideSite):
     def turn_on(self, *flags, key=API_KEY):
         return self.ask("tmdb", "on", "--key-file", self.secret(key), *flags)
 
-    def films(self):
-        return {film["fileName"]: film for film in self.view("films")}
+    def status(self):
+        return self.pc.page.get("manage/tmdb")
 
     def plot(self, text, view="films"):
         return self.until(text, lambda: next(
@@ -36,7 +36,7 @@ class TmdbTest(OutsideSite):
             {"plot", "posterUrl"} & set(each) for each in self.view("films") + self.view("series")))
 
     def colours(self, phone, item, *names):
-        shown = phone.call("GET", f"{phone.home}/items/{item['id']}")
+        shown = phone.at_home("GET", f"items/{item['id']}")
         answers = [phone.send("GET", shown[name]) for name in names]
         return [colour_of(body) if status == 200 else status for status, _, body in answers]
 
@@ -73,11 +73,12 @@ class TmdbTest(OutsideSite):
         self.assertEqual(colour_of(lan_phone().send("GET", cover)[2]), "red")
         self.assertNotIn("posterUrl", self.plot("A quarry."))
         self.assertEqual(self.plot("Fog over a factory.")["year"], 1964)
-        self.until("all answers", lambda: self.ask("tmdb", "status")["unmatched"] == 3)
+        self.until("all answers", lambda: self.status()["unmatched"] == 3)
         answers.append(self.ask("tmdb", "status"))
         self.assertEqual(titles(answers[-1]["unmatchedNames"]),
                          ["Home", "Nobody Knows This", "Twins"])
-        self.assertNotIn("plot", self.films()["Twins (1999).mkv"])
+        (twins,) = (each for each in self.view("films") if each["fileName"] == "Twins (1999).mkv")
+        self.assertNotIn("plot", twins)
         self.assertNotRegex(" ".join(self.services.requests), "Mine|Birthday|Interview|GRP|Films")
         self.assertEqual({path: path.stat().st_mtime_ns for path in self.media.rglob("*")}, before)
         self.assert_kept_secret(API_KEY, answers)
@@ -124,7 +125,7 @@ class TmdbTest(OutsideSite):
         (bare,) = self.view("series")
         secret = self.ask("link", "create", bare["id"])["url"].rsplit("/", 1)[1]
         owner = self.phone()
-        owner.call("PUT", f"{owner.home}/items/{bare['id']}/favourite")
+        owner.at_home("PUT", f"items/{bare['id']}/favourite")
         self.turn_on()
         series, storm = self.plot("Boats.", "series"), self.plot("It blows.", "episodes")
         self.assertEqual((series["year"], series["genre"], series["episodeCount"], storm["title"]),
@@ -134,7 +135,7 @@ class TmdbTest(OutsideSite):
         self.assertEqual(self.colours(ben, series, "posterUrl", "backdropUrl"), ["green", "yellow"])
         self.assertEqual(self.colours(ben, storm, "posterUrl", "thumbnailUrl"), ["red", "blue"])
         hidden = self.plot("Sand & <wind>.")["posterUrl"].split("/")[-2]
-        own = ben.call("GET", f"{ben.home}/items/{series['id']}")["posterUrl"].split("/")
+        own = ben.at_home("GET", f"items/{series['id']}")["posterUrl"].split("/")
         self.assertEqual(ben.send("GET", "/".join([*own[:-2], hidden, own[-1]]))[0], 404)
         match = f"/api/v1/{ben.home}/items/{series['id']}/match"
         self.assertEqual(ben.send("DELETE", match)[0], 403)
@@ -153,7 +154,7 @@ class TmdbTest(OutsideSite):
         self.turn_on()
         series, owner = self.plot("Boats.", "series"), self.phone()
         secret = self.ask("link", "create", series["id"])["url"].rsplit("/", 1)[1]
-        owner.call("PUT", f"{owner.home}/items/{series['id']}/favourite")
+        owner.at_home("PUT", f"items/{series['id']}/favourite")
         nights, lights = (52, "Harbour Nights"), (11, "Harbour Lights")
         for match, title in (nights, lights, nights):
             self.pc.run("tmdb", "pick", self.view("series")[0]["id"], match)
@@ -251,7 +252,7 @@ class TmdbTest(OutsideSite):
         # The service fails until the test has seen the problem.
         self.services.faults[API] = lambda _: answers.pop() if answers else (503, b"")
         release.set()
-        self.until("a problem", lambda: "problem" in self.ask("tmdb", "status"))
+        self.until("a problem", lambda: "problem" in self.status())
         self.services.faults[API] = lambda _: answers.pop() if answers else None
         self.plot("Sand & <wind>.")
         self.plot("A quarry.")
@@ -261,7 +262,8 @@ class TmdbTest(OutsideSite):
         del self.pc.environment["SSL_CERT_FILE"]
         self.start()
         self.turn_on()
-        self.until("the refusal", lambda: "certificate" in self.pc.run("tmdb", "status"))
+        self.until("the refusal", lambda: "certificate" in str(self.status()))
+        self.assertIn("certificate", self.pc.run("tmdb", "status"))
         self.assertEqual(self.services.requests, [])
 
     def test_answers_are_deleted_after_six_months(self):

@@ -41,13 +41,14 @@ class BoundsTest(FamilySite):
     def setUp(self):
         super().setUp()
         make_song(self.media / "Music/Loud.mp3", 400)
+        self.start()
 
     def post(self, phone, path, body):
         status, _, text = phone.send("POST", f"/api/v1/{phone.home}/{path}", body)
         return status, text.decode()
 
     def seen(self, phone, view):
-        return titles(phone.call("GET", f"{phone.home}/views/{view}")["items"])
+        return titles(phone.at_home("GET", f"views/{view}")["items"])
 
     def cpu_s(self):
         fields = pathlib.Path(f"/proc/{self.pc.process.pid}/stat").read_text().split()
@@ -68,7 +69,6 @@ class BoundsTest(FamilySite):
         return said, usage.ru_maxrss / 1024
 
     def test_a_body_of_any_shape_is_answered_in_little_processor_time(self):
-        self.start()
         ben, deep = self.phone("--person", "Ben"), []
         for _ in range(100):
             deep = [deep]
@@ -84,7 +84,6 @@ class BoundsTest(FamilySite):
             self.assertLess(self.cpu_s() - before, 10)
 
     def test_a_request_takes_as_many_items_and_pieces_as_it_has_room_for(self):
-        self.start()
         ben = self.phone("--person", "Ben")
         pieces = [{"name": "Sea", "offset": at, "items": [{"title": "Loud"}]} for at in range(1001)]
         marks = [{"title": "Loud"}] * sweep(10_001, 24_000) + [{"title": "Loud", "rating": 3}]
@@ -93,23 +92,21 @@ class BoundsTest(FamilySite):
         whole = HEAD | {"playlists": pieces, "marks": marks}
         self.assertEqual(self.post(ben, "personal", whole)[0], 200)
         self.assertEqual(self.seen(ben, "rated"), ["Loud"])
-        [sea] = ben.call("GET", f"{ben.home}/views/playlists")["items"]
+        [sea] = ben.at_home("GET", "views/playlists")["items"]
         self.assertEqual(sea["childCount"], 1001)
 
     def test_a_list_of_playlists_of_missing_items_takes_little_processor_time(self):
-        self.start()
         ben = self.phone("--person", "Ben")
         # They are more than the home keeps opened.
         for name in range(40):
             lost = {"name": str(name), "items": [{"title": "Lost"}] * 2000}
             self.assertEqual(self.post(ben, "personal", HEAD | {"playlists": [lost]})[0], 200)
-        lists = [each["id"] for each in ben.call("GET", f"{ben.home}/views/playlists")["items"]]
+        lists = [each["id"] for each in ben.at_home("GET", "views/playlists")["items"]]
         one, each = (self.cost_s(ben, "playlists", {"name": "All", "items": items})
                      for items in (lists[:1] * 10_000, lists * 250))
         self.assertLess(each, 2 * one + 1)
 
     def test_a_tag_of_many_values_costs_little_more_than_one_of_its_size(self):
-        self.start()
         ben = self.phone("--person", "Ben")
         one, many = (self.cost_s(ben, "personal",
                                  HEAD | {"marks": [{"title": "a", "artist": artist}] * 490})
@@ -117,17 +114,15 @@ class BoundsTest(FamilySite):
         self.assertLess(many, 2 * one + 1)
 
     def test_a_new_file_is_compared_with_few_of_many_alike_imports(self):
-        self.start()
         ben = self.phone("--person", "Ben")
         alike = [{"title": "SO-FT!", "artist": "Ann", "path": f"{number}"} for number in range(300)]
         self.post(ben, "personal", HEAD | {"playlists": [{"name": "Alike", "items": alike}]})
         make_song(self.media / "Music/Soft.mp3", 500, title="Soft", artist="Ann")
         self.rescan()
-        entries = titles(ben.call("GET", f"{ben.home}/personal")["playlists"][0]["items"])
+        entries = titles(ben.at_home("GET", "personal")["playlists"][0]["items"])
         self.assertEqual((entries.count("Soft"), entries.count("SO-FT!?")), (256, 44))
 
     def test_a_large_import_arrives_whole(self):
-        self.start()
         songs = [{"title": f'Song "{number}", ]'.ljust(500, "x")} for number in range(1000)]
         data = HEAD | {"playlists": [{"items": songs, "name": "Long"}, {"name": "No", "items": []}],
                        "marks": [song | {"rating": 3} for song in songs],
@@ -140,7 +135,6 @@ class BoundsTest(FamilySite):
         self.assertEqual((len(exported["marks"]), exported["languages"]["sound"]), (1000, "deu"))
 
     def test_files_of_empty_entries_are_refused_in_little_memory(self):
-        self.start()
         _, idle = self.peak_mib("personal", "import", self.pc.folder / "absent")
         file = self.pc.folder / "file"
         file.write_text(json.dumps(HEAD)[:-1] + ',"marks":[' + "[]," * 2_000_000 + "[]]}")
@@ -156,7 +150,6 @@ class BoundsTest(FamilySite):
 
     @long_only  # It imports 64 MiB.
     def test_a_person_has_a_budget_of_bytes_which_erasing_frees(self):
-        self.start()
         ann, ben = self.phone(), self.phone("--person", "Ben")
         loud = self.ids()["Loud"]
         for stored in range(0, 14_000, 100):
@@ -169,18 +162,17 @@ class BoundsTest(FamilySite):
         more = HEAD | {"playlists": [{"name": "More", "items": heavy_items(stored, 100)}]}
         self.assertEqual(self.post(ben, "personal", more)[0], 400)
         self.assertEqual(self.post(ann, "personal", more)[0], 200)
-        ben.call("PUT", f"{ben.home}/queue", {"items": [loud]})
+        ben.at_home("PUT", "queue", {"items": [loud]})
         self.assertEqual(self.post(ann, "persons/erase", {"name": "ben"})[0], 204)
         self.assertEqual(self.post(ben, "personal", more)[0], 200)
 
     def test_only_the_owner_erases_a_persons_data_and_it_stays_erased(self):
-        self.start()
         ann, ben, cy = self.phone(), self.phone("--person", "Ben"), self.phone("--person", "Cy")
         loud = self.ids()["Loud"]
         for phone in (ann, ben, cy):
-            phone.call("POST", f"{phone.home}/playlists", {"name": "Own", "items": [loud]})
-            phone.call("PUT", f"{phone.home}/items/{loud}/favourite")
-            phone.call("PUT", f"{phone.home}/queue", {"items": [loud]})
+            phone.at_home("POST", "playlists", {"name": "Own", "items": [loud]})
+            phone.at_home("PUT", f"items/{loud}/favourite")
+            phone.at_home("PUT", "queue", {"items": [loud]})
         self.assertEqual(self.post(ben, "persons/erase", {"name": "Cy"})[0], 403)
         self.pc.run("person", "erase", "Bne", code=NOT_FOUND)
         self.pc.run("person", "erase", " ", code=USAGE)
@@ -210,11 +202,11 @@ class BoundsTest(FamilySite):
                 "Music/Other.lrc": "of no song", "Photos/Other.srt": "of no film"}.items():
             (self.media / name).parent.mkdir(exist_ok=True)
             (self.media / name).write_text(text)
-        self.start()
-        self.assertEqual({each["reason"]: each["count"]
-                          for each in self.ask("library", "status")["skipped"]},
+        self.rescan()
+        skipped = self.at_home("GET", "scan")["skipped"]
+        self.assertEqual({each["reason"]: each["count"] for each in skipped},
                          {"not_media": 1, "subtitle": 1})
-        self.assertIn("Pilot", titles(self.ask("library", "search", "Pilot")["items"]))
+        self.assertIn("Pilot", titles(self.at_home("GET", "search?q=Pilot")["items"]))
 
 
 if __name__ == "__main__":

@@ -10,7 +10,6 @@ from pathlib import Path
 from typing import Any
 
 from access.family_site import FamilySite, ffmpeg, titles
-from harness import LINK, Browser
 from library.personal.server_databases import (PLEX, expected, history, insert, write_jellyfin,
                                                write_media, write_plex)
 from people import USAGE
@@ -22,7 +21,7 @@ class DatabasesTest(FamilySite):
         write_media(self.media)
         self.old = self.pc.folder / "old"
         self.start()
-        self.page = Browser(self.pc.said(LINK)[1])
+        self.page = self.pc.page
 
     def running(self, db: sqlite3.Connection) -> sqlite3.Connection:
         return self.enterContext(contextlib.closing(db))
@@ -48,8 +47,7 @@ class DatabasesTest(FamilySite):
             self.pc.run(*command, "ann")
             self.pc.run(*command, "ben", "--person", "Ben")
             self.assertEqual(history(self.exported()), expected("ann", "Plex"))
-            self.assertEqual(history(ben.call("GET", f"{ben.home}/personal")),
-                             expected("ben", "Plex"))
+            self.assertEqual(history(ben.at_home("GET", "personal")), expected("ben", "Plex"))
         self.assertEqual({file: file.stat().st_mtime_ns for file in self.old.iterdir()}, stamps)
 
     def import_plex(self) -> Any:
@@ -86,10 +84,9 @@ class DatabasesTest(FamilySite):
         self.import_plex()
         films = {each["title"]: each["id"] for each in self.at_home("GET", "views/films")["items"]}
         self.at_home("DELETE", f"items/{films['Fog']}/watched")
-        home = f"homes/{self.page.get('homes')['homes'][0]['id']}"
-        self.page.call("PUT", f"{home}/items/{films['Salt']}/position", {"positionMs": 0})
+        self.pc.call("PUT", f"items/{films['Salt']}/position", {"positionMs": 0})
         for each in self.at_home("GET", "views/playlists")["items"]:
-            self.page.call("PATCH", f"{home}/playlists/{each['id']}", {"name": each["title"] * 2})
+            self.pc.call("PATCH", f"playlists/{each['id']}", {"name": each["title"] * 2})
         changed = history(self.exported())
         self.import_plex()
         self.assertEqual(history(self.exported()), changed)

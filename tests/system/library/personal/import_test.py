@@ -60,25 +60,29 @@ class ImportTest(FamilySite):
                 ("Bo & Cy", "Été", 2, "Intro")):
             write_track(self.media / f"{artist}/1999 - {album}/{number:02} {title}.mp3", TIT2=title,
                         TPE1=artist, TALB=album, TRCK=number)
+        self.start()
 
     def take(self, content, *flags):
         file = self.pc.folder / "file"
         file.write_text(content if isinstance(content, str) else json.dumps(content))
         return self.ask("personal", "import", file, *flags)
 
+    def refusal(self, text):
+        (self.pc.folder / "file").write_text(text)
+        return self.pc.run("personal", "import", "file", code=USAGE)
+
     def exported(self):
-        return json.loads(self.pc.run("personal", "export", "-"))
+        return self.at_home("GET", "personal")
 
-    def marks(self, field, exported=None):
+    def marks(self, field):
         return {f"{each.get('album')}/{each['title']}": each[field]
-                for each in (exported or self.exported())["marks"] if field in each}
+                for each in self.exported()["marks"] if field in each}
 
-    def serve(self, handler):
+    def url_of(self, handler):
         (self.pc.folder / "password").write_text("secret")
         return self.enterContext(serving(handler, self.media)).url
 
     def test_a_script_names_a_song_by_a_path_or_a_few_tags(self):
-        self.start()
         path = self.media / "Ann/1999 - Shore/01 Anchor.mp3"
         for plays, mark in enumerate((
                 {"title": "Anchor", "path": str(path)}, {"title": "anchor!", "artist": "ANN"},
@@ -90,7 +94,6 @@ class ImportTest(FamilySite):
                 self.assertEqual(self.marks("playCount"), {"Shore/Anchor": plays})
 
     def test_times_are_read_in_the_usual_forms(self):
-        self.start()
         for second, form in enumerate((
                 "2020-09-13T12:26:{}+00:00", "2020-09-13 12:26:{}", "2020-09-13T14:26:{}.0004+0200",
                 "2020-09-13T06:56:{}-05:30", "Sun, 13 Sep 2020 12:26:{} GMT"), 40):
@@ -102,11 +105,9 @@ class ImportTest(FamilySite):
                               ("2020-09-14", "2020-09-14T00:00:00Z")):
             self.take([{"title": "Anchor", "playedAt": given}])
             self.assertEqual(self.marks("playedAt"), {"Shore/Anchor": wanted})
-        (self.pc.folder / "file").write_text('[{"title": "a", "playedAt": "2020-02-30"}]')
-        self.assertIn("a time such", self.pc.run("personal", "import", "file", code=USAGE))
+        self.assertIn("a time such", self.refusal('[{"title": "a", "playedAt": "2020-02-30"}]'))
 
     def test_nothing_is_guessed_and_a_preview_changes_nothing(self):
-        self.start()
         tide, other = {"title": "Tide", "artist": "Ann"}, {"title": "Anchor", "artist": "Dee"}
         data = {"marks": [tide | {"rating": 5}, tide | {"album": "Live", "rating": 2},
                           other | {"rating": 1}, {"path": "Dee/Hills/02 Intro.mp3", "rating": 3}],
@@ -124,7 +125,6 @@ class ImportTest(FamilySite):
         self.assertEqual(titles(self.entries("Sea")), ["Tide?", "Anchor"])
 
     def test_a_name_or_a_size_does_not_make_another_albums_song_fit(self):
-        self.start()
         size = (self.media / "Ann/1999 - Shore/01 Anchor.mp3").stat().st_size
         anchor = {"title": "Anchor", "artist": "Ann", "size": size}
         for mark, matched in (({"path": "D:/Ann/Live/01 Anchor.mp3"}, 0),
@@ -135,7 +135,6 @@ class ImportTest(FamilySite):
                 self.assertEqual(self.take([mark], "--preview")["matched"], matched)
 
     def test_a_smart_playlist_does_not_swallow_an_imported_one_with_its_name(self):
-        self.start()
         lists = [{"name": "Best", "rules": {"all": []}}, {"name": "Best", "items": ["01 Anchor"]}]
         for _ in range(2):
             self.take({"playlists": lists})
@@ -148,7 +147,7 @@ class ImportTest(FamilySite):
                 "Sea/Sea S01E01 - Pilot - 720p", "Sea/Sea S01E01 - Pilot - 1080p"), 2):
             ffmpeg(self.media / f"Films/{name}.mp4", "-f", "lavfi", "-i",
                    f"testsrc=s=32x32:r=1:d={seconds}")
-        self.start()
+        self.rescan()
         for mark, matched in (({"title": "Red Desert"}, 1), ({"title": "Red Desert (2022)"}, 1),
                               ({"title": "Long Night", "durationMs": 5000}, 1),
                               ({"title": "Long Night, part 2"}, 1), ({"title": "Pilot"}, 1),
@@ -165,7 +164,6 @@ class ImportTest(FamilySite):
                              {1999: 1, 2021: 2, 1980: 3, 2005: None})
 
     def test_the_summary_adds_up_and_names_whose_folders_count(self):
-        self.start()
         self.pc.run("person", "add", "Ben", "--folder", "Ann")
         songs = [{"title": "Anchor"}, {"title": "Intro"}]
         self.take({"marks": songs, "playlists": [{"name": "Sea", "items": songs}]}, "--preview")
@@ -174,7 +172,6 @@ class ImportTest(FamilySite):
         self.assertIn("not in the folders that Ben sees", said)
 
     def test_the_summary_counts_only_what_has_come(self):
-        self.start()
         hills = {"collection": "album", "title": "Hills", "artist": "Dee", "rating": 3}
         (self.pc.folder / "file").write_text(json.dumps(
             [{"title": "Anchor", "play_count": 7}, {"title": "Tide", "rating": 1}, hills]))
@@ -185,12 +182,9 @@ class ImportTest(FamilySite):
         self.assertEqual(titles(self.view("rated")), ["Hills"])
 
     def test_a_rating_out_of_ten_is_refused_with_a_remedy(self):
-        self.start()
-        (self.pc.folder / "file").write_text('[{"title": "Anchor", "rating": 8}]')
-        self.assertIn("halve", self.pc.run("personal", "import", "file", code=USAGE))
+        self.assertIn("halve", self.refusal('[{"title": "Anchor", "rating": 8}]'))
 
     def test_what_was_missing_arrives_once_with_a_later_import(self):
-        self.start()
         data = {"marks": [{"path": "Dee/Hills/Dusk.mp3", "playCount": 3, "favourite": True}],
                 "playlists": [{"name": "Late", "items": ["Dee/Hills/Dusk.mp3"]}]}
         self.assertEqual(titles(self.take(data)["missing"]), ["Dusk"])
@@ -201,7 +195,6 @@ class ImportTest(FamilySite):
         self.assertEqual(self.marks("playCount"), {"Hills/Dusk": 3})
 
     def test_an_itunes_library_arrives_once(self):
-        self.start()
         music = "C:/Users/Ann/Music/iTunes/iTunes Media/Music"
         text = library_xml([
             {"Name": "Anchor", "Artist": "Ann", "Album": "Shore", "Play Count": 7, "Rating": 80,
@@ -228,13 +221,11 @@ class ImportTest(FamilySite):
                          {"R&B": ["Tide", "Gone <live>?", "Anchor", "Tide"], "R&B (2)": []})
         self.take(text)
         self.assertEqual(self.exported(), first)
-        (self.pc.folder / "file").write_text(text[:-200])
-        self.assertIn("cut off", self.pc.run("personal", "import", "file", code=USAGE))
-        (self.pc.folder / "file").write_text(library_xml([], [{"Playlist Items": []}] * 1001)[:-9])
-        self.assertIn("1000 playlists", self.pc.run("personal", "import", "file", code=USAGE))
+        self.assertIn("cut off", self.refusal(text[:-200]))
+        too_many = library_xml([], [{"Playlist Items": []}] * 1001)
+        self.assertIn("1000 playlists", self.refusal(too_many[:-9]))
 
     def test_an_itunes_library_may_have_characters_that_xml_forbids(self):
-        self.start()
         text = library_xml([{"Name": "Anchor", "Comments": "\x00\x03\x1b", "Play Count": 7},
                             {"Name": "R&B", "Comments": "\ufffe", "Play Count": 1},
                             {"Name": "Été & Co", "Play Count": 2}]).replace("R&#38;B", "R&amp;B")
@@ -245,13 +236,11 @@ class ImportTest(FamilySite):
                              {"Shore/Anchor": 7, "None/R&B": 1, "None/Été & Co": 2})
 
     def test_only_the_owner_imports_for_a_person_who_gets_only_what_they_see(self):
-        self.start()
         self.pc.run("person", "add", "Ben", "--folder", "Ann")
         ben = self.phone("--person", "Ben")
         marks = [{"title": title, "playCount": 2} for title in ("Anchor", "Intro")]
         self.assertEqual(titles(self.take(marks, "--person", "ben")["missing"]), ["Intro"])
-        self.assertEqual(titles(ben.call("GET", f"{ben.home}/views/most-played")["items"]),
-                         ["Anchor"])
+        self.assertEqual(titles(ben.at_home("GET", "views/most-played")["items"]), ["Anchor"])
         self.assertEqual(self.marks("playCount"), {})
         self.pc.run("personal", "import", "file", "--person", "Bem", code=NOT_FOUND)
         self.assertEqual(ben.send("POST", f"/api/v1/{ben.home}/personal?person=Ben", marks)[0], 403)
@@ -260,7 +249,6 @@ class ImportTest(FamilySite):
 
     def test_a_subsonic_server_is_read_by_the_command_and_for_the_app(self):
         """The server is this home, whose owner's data goes to Ben."""
-        self.start()
         self.take({"marks": [{"title": "Tide", "album": "Live", "playCount": 4, "playedAt": PLAYED,
                               "rating": 5, "favouriteAt": PLAYED},
                              {"collection": "album", "title": "Shore", "artist": "Ann",
@@ -277,7 +265,7 @@ class ImportTest(FamilySite):
         for _ in range(2):
             self.assertEqual(self.ask(*command), {"missing": []})
             anns = self.pc.run("personal", "export", "-").replace(f"{self.media}/", "")
-            self.assertEqual(ben.call("GET", f"{ben.home}/personal"), json.loads(anns))
+            self.assertEqual(ben.at_home("GET", "personal"), json.loads(anns))
         ann, marks = self.phone(), []
         login = {"url": f"{ORIGIN}/app/#/album", "user": made["user"], "password": made["password"]}
         while login.get("cursor", "first"):
@@ -287,8 +275,7 @@ class ImportTest(FamilySite):
         self.assertNotIn(made["password"], (self.pc.folder / "log").read_text())
 
     def test_the_habits_of_other_servers_are_understood(self):
-        self.start()
-        url = self.serve(OtherServer)
+        url = self.url_of(OtherServer)
         command = ("personal", "import", "--user", "ann", "--password-file", "password")
         self.assertIn("redirects", self.pc.run(*command, f"{url}/moved", code=USAGE))
         self.assertEqual(self.ask(*command, f"{url}/stuck", "--preview")["matched"], 2)
@@ -299,8 +286,7 @@ class ImportTest(FamilySite):
         self.assertEqual(titles(self.entries("Mine")), ["Tide"])
 
     def test_marks_that_a_server_keeps_with_folders_go_to_albums_and_artists(self):
-        self.start()
-        report = self.ask("personal", "import", self.serve(FolderServer), "--user", "ann",
+        report = self.ask("personal", "import", self.url_of(FolderServer), "--user", "ann",
                           "--password-file", "password")
         self.assertEqual(report["missing"], [])
         self.assertEqual(self.marks("rating"), {"Shore/Shore": 4})
@@ -314,7 +300,7 @@ class ImportTest(FamilySite):
             film = ffmpeg(self.media / f"Films/{name} (2001).mkv", "-f", "lavfi", "-i",
                           f"testsrc=s=32x32:r=1:d={len(name)}")
             film.with_suffix(".nfo").write_text(f"<movie><title>{name}</title>{stated}</movie>")
-        self.start()
+        self.rescan()
         self.assertEqual(self.ask("personal", "import", "--nfo", "--preview")["matched"], 3)
         self.assertEqual(self.exported()["marks"], [])
         self.ask("personal", "import", "--nfo")

@@ -1,10 +1,14 @@
 """Views, playlists, favourites, positions and the queue, through a gateway and a relay."""
 
 import json
+import secrets
 import unittest
 
 from cluster import MEDIA, Cluster, media_files
 from people import CONFLICT, NOT_FOUND, OK, USAGE
+
+# More changes than a home keeps the ids of, unless it stamps them.
+MANY = 260
 
 
 def ids(items):
@@ -28,13 +32,21 @@ class PersonalTest(unittest.TestCase):
     def send(self, method, path, body=None, status=200):
         got, _, answer = self.cluster.request(f"/api/v1/{self.base}{path}", method=method,
                                               body=None if body is None else json.dumps(body))
-        self.assertEqual(got, status, answer)
+        self.assertIn(got, [status] if status else [200, 201, 204], answer)
         return json.loads(answer or "{}")
 
     def command(self, *arguments):
         done = self.cluster.run(*arguments, "--json")
         self.assertEqual(done.returncode, OK, done.stderr)
         return json.loads(done.stdout)
+
+    def change(self, method, path, body=None):
+        """Returns what sends the change, always with the same id, so that it takes effect once."""
+        change = secrets.token_hex(16)
+        return lambda: self.send(method, f"{path}?changeId={change}", body, None)
+
+    def playlists(self, name):
+        return [each for each in self.view("playlists") if each["title"] == name]
 
     def test_every_view_is_listed_as_the_api_document_says(self):
         known = self.cluster.api("openapi.json")["components"]["schemas"]["Item"]["properties"]
@@ -154,6 +166,64 @@ class PersonalTest(unittest.TestCase):
         self.assertEqual(self.cluster.request(url)[0], 200)
         for other in (url.replace("thumbnail.jpg", "stream"), url.replace("/art/", "/media/")):
             self.assertEqual(self.cluster.request(other)[0], 403)
+
+    def test_the_api_document_gives_every_personal_change_an_id(self):
+        unchanging = ("/playback", "/m3u", "/match")
+        kinds = ("items", "playlists", "queue", "history", "languages", "personal")
+        for path, operations in self.cluster.api("openapi.json")["paths"].items():
+            rest = path.removeprefix("/api/v1/homes/{home}/")
+            if not rest.startswith(kinds) or rest.endswith(unchanging):
+                continue
+            for method in {"post", "put", "patch", "delete"} & set(operations):
+                with self.subTest(f"{method} {rest}"):
+                    taken = [operations.get("parameters"), operations[method].get("parameters")]
+                    self.assertIn("parameters/changeId", json.dumps(taken))
+
+    def test_repeated_changes_of_a_playlist_are_recognised_after_many_others(self):
+        first, second, third = self.tracks[:3]
+        create = self.change("POST", "playlists", {"name": "Once", "items": [first]})
+        path = f"playlists/{create()['id']}"
+        edits = [self.change("PUT", f"{path}/items", {"items": [second]}),
+                 self.change("POST", f"{path}/items", {"items": [third]}),
+                 self.change("PATCH", path, {"name": "Twice"})]
+        for edit in edits + edits:
+            edit()
+        self.send("PATCH", path, {"name": "Final"})
+        self.addCleanup(self.send, "PUT", f"items/{first}/position", {"positionMs": 0})
+        for number in range(MANY):
+            self.send("PUT", f"items/{first}/position", {"positionMs": number})
+        for edit in [create, *edits[1:]]:
+            edit()
+        (playlist,) = self.playlists("Final")
+        entries = self.send("GET", f"items?parent={playlist['id']}")["items"]
+        self.assertEqual([each["id"] for each in entries], [second, third])
+        self.assertEqual(self.playlists("Once"), [])
+
+    def test_an_import_that_is_sent_again_does_not_bring_back_what_was_removed_since(self):
+        def remove():
+            (playlist,) = self.playlists("Brought")
+            self.send("DELETE", f"playlists/{playlist['id']}", status=204)
+
+        self.send("POST", "playlists", {"name": "Brought", "items": self.tracks[:2]}, 201)
+        exported = self.send("GET", "personal")
+        remove()
+        bring = self.change("POST", "personal", exported)
+        answer = bring()
+        remove()
+        self.assertEqual(bring(), answer)
+        self.assertEqual(self.playlists("Brought"), [])
+        self.send("POST", "personal", exported)
+        remove()
+
+    def test_a_malformed_change_id_is_explained(self):
+        for path, body in (("playlists", {"name": "A"}), ("personal", {"marks": []})):
+            problem = self.send("POST", f"{path}?changeId=7", body, 400)
+            self.assertIn("32 random hexadecimal digits", problem["detail"])
+
+    def test_an_optional_output_that_is_absent_is_no_error(self):
+        asked = "/api/v1/renderers/current?after=0"
+        self.assertEqual(self.cluster.request(asked)[0], 400)
+        self.assertEqual(self.cluster.request(f"{asked}&optional=true")[0], 204)
 
 
 if __name__ == "__main__":
