@@ -15,7 +15,7 @@ from typing import Any
 from urllib.parse import urljoin
 
 from ffmpeg_tools import make, output_of
-from tv_apps.tv_site import H264, TvHome, make_large
+from tv_apps.tv_site import H264, JellyfinHome, make_large
 
 FILMS, ROUNDS, GB = 10_000, 9, 10**9
 
@@ -23,18 +23,18 @@ FILMS, ROUNDS, GB = 10_000, 9, 10**9
 class Client:
     """One connection to the LAN address, with the owner's login and an app's token."""
 
-    def __init__(self, home: TvHome) -> None:
+    def __init__(self, home: JellyfinHome) -> None:
         self.home = home
         self.link = http.client.HTTPConnection("127.0.0.1", home.lan)
         self.headers = {"Hearth-Page": "1", "Content-Type": "application/json"}
-        invitation = home.call("logins/invitations", "POST", {"lan": True})["url"].split("/")[-1]
+        invitation = home.call("POST", "logins/invitations", {"lan": True})["url"].split("/")[-1]
         answer = self.send("/api/v1/session", {"invitation": invitation})
         answer.read()
         self.headers["Cookie"] = answer.headers["set-cookie"].split(";")[0]
         self.become_new_app()
 
     def become_new_app(self) -> None:
-        password = self.home.call("app-passwords", "POST", {"name": "TV"})["password"]
+        password = self.home.call("POST", "app-passwords", {"name": "TV"})["password"]
         signed_in = self.json("/Users/AuthenticateByName", {"Pw": password})
         self.headers["X-Emby-Token"] = signed_in["AccessToken"]
 
@@ -50,8 +50,8 @@ class Client:
 
     def cpu_ms(self, urls: list[str], repeats: int) -> float:
         def spent() -> float:
-            assert self.home.pc.process
-            threads = Path(f"/proc/{self.home.pc.process.pid}/task").glob("*/schedstat")
+            assert self.home.process
+            threads = Path(f"/proc/{self.home.process.pid}/task").glob("*/schedstat")
             return sum(int(each.read_text().split()[0]) for each in threads) / 1e6
 
         before = spent()
@@ -96,12 +96,12 @@ def make_films(media: Path) -> None:
             (media / name).write_bytes(film + name.encode())
 
 
-def measure_api(home: TvHome) -> None:
+def measure_api(home: JellyfinHome) -> None:
     make_films(home.media)
-    home.start()
-    client, own = Client(home), f"/api/v1/{home.base}views/"
-    for film in home.call("views/films?limit=12")["items"]:
-        home.call(f"items/{film['id']}/position", "PUT", {"positionMs": 9000})
+    home.up()
+    client, own = Client(home), f"/api/v1/{home.base}/views/"
+    for film in home.call("GET", "views/films?limit=12")["items"]:
+        home.call("PUT", f"items/{film['id']}/position", {"positionMs": 9000})
     for episode in client.json("/Items?includeItemTypes=Episode")["Items"][::2]:
         client.json(f"/UserPlayedItems/{episode['Id']}", {})
     films, series = client.json("/UserViews")["Items"]
@@ -135,7 +135,7 @@ def measure_api(home: TvHome) -> None:
     report("a poster with 100 app passwords and with one", client.poster_ms(), with_one)
 
 
-def measure_conversion(home: TvHome) -> None:
+def measure_conversion(home: JellyfinHome) -> None:
     """Plays until the home takes its cheaper settings, and runs both of its commands again."""
     second = make(home.media.parent / "second.mkv",
                   ["testsrc2=s=1920x1080:r=24:d=1,noise=alls=8:allf=t,scale=3840:2160"],
@@ -147,19 +147,19 @@ def measure_conversion(home: TvHome) -> None:
     for path, loops in ((film, "39"), (short, "3")):
         output_of(["ffmpeg", "-stream_loop", loops, "-i", second, "-c", "copy", path])
     os.sched_setaffinity(0, {min(os.sched_getaffinity(0))})  # One core is too slow for it.
-    home.start()
+    home.up()
     client = Client(home)
-    url = client.json(f"/api/v1/{home.base}views/films")["items"][0]["hlsUrl"]
+    url = client.json(f"/api/v1/{home.base}/views/films")["items"][0]["hlsUrl"]
     commands: list[str] = []
     for segment in re.findall(r"segment\.ts.*", client.send(url).read().decode()):
         client.send(urljoin(url, segment)).read()
-        if "transcode.slow" in home.pc.said("transcode.started").string:
+        if "transcode.slow" in home.said("transcode.started").string:
             break
     client.send(urljoin(url, client.send(url).read().decode().split("#EXTINF")[1].split()[1]))
-    for line in home.pc.said("superfast").string.splitlines():
+    for line in home.said("superfast").string.splitlines():
         if "transcode.started" in line:
             commands.append(json.loads(line)["msg"])
-    home.pc.stop()
+    home.stop()
 
     def cpu_ms(command: str) -> float:
         before = sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2])
@@ -176,8 +176,8 @@ def main() -> None:
     for name in sys.argv[1:] or parts:
         measure, level = parts[name]
         with tempfile.TemporaryDirectory(prefix="hearth-") as work, contextlib.ExitStack() as stack:
-            home = TvHome(Path(work), "--log-level", level)
-            stack.callback(home.pc.stop)
+            home = JellyfinHome(Path(work), "--log-level", level)
+            stack.callback(home.stop)
             measure(home)
 
 

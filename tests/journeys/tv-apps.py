@@ -14,7 +14,7 @@ from parts import run_parts
 from phone import BLUE, GREEN, RED, assert_colour
 from tv_apps.sdk_types import check_answer
 from tv_apps.slow_home import slow_ffmpeg
-from tv_apps.tv_site import PROFILE, SECOND, TvHome, make_library
+from tv_apps.tv_site import PROFILE, SECOND, JellyfinHome, make_library
 
 SCRIPTS = Path(__file__).parents[1] / "system/tv_apps"
 STEPS = SCRIPTS / "phone_steps.mjs"
@@ -138,17 +138,17 @@ def at_friend(work):
 
 
 def with_slow_home(work):
-    home = TvHome(work, *slow_ffmpeg(work, 0.4))
+    home = JellyfinHome(work, *slow_ffmpeg(work, 0.4))
     make(home.media / "Mill (1990).avi", ["testsrc2=s=128x72:r=25:d=120"], "-c:v mpeg4 -g 100")
-    home.start()
+    home.up()
     with (step("A film stalls, and the web app names the cause"),
           chromium(None, work / "phone", STEPS, None) as phone):
-        phone("signIn", home.call("logins/invitations", "POST", {"lan": True})["url"])
+        phone("signIn", home.call("POST", "logins/invitations", {"lan": True})["url"])
         began = time.monotonic()
         phone("watch", home.item("Mill")["id"])
         assert "more slowly than it plays" in phone("warning")
         print(f"The warning came {time.monotonic() - began:.0f} s after the film was opened.")
-    home.pc.stop()
+    home.stop()
 
 
 if __name__ == "__main__":

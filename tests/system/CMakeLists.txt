@@ -39,7 +39,7 @@ function(hearth_chain_tests lock count pattern)
   endforeach()
 endfunction()
 # FFmpeg and Chromium each keep a core busy, so these run beside tests that wait.
-hearth_chain_tests(ffmpeg 1 "^library/films/(awkward|film_cards|film_files|film_playback|seek)")
+hearth_chain_tests(ffmpeg 1 "^library/films/(awkward|film_cards|film_playback|seek)")
 hearth_chain_tests(chromium 2 "^web/|household_tv")
 set_tests_properties(system_demo_library PROPERTIES COST 1000)  # All others wait for it.
 set_property(TEST system_drill_test APPEND PROPERTY LABELS smoke)

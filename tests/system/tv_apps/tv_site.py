@@ -126,21 +126,6 @@ class JellyfinHome(ProxiedHome):
         return app
 
 
-class TvHome:
-    """A `JellyfinHome` under the names that the benchmark and the journey of TV apps use."""
-
-    def __init__(self, work, *flags):
-        self.pc = JellyfinHome(work, *flags)
-        self.media, self.port, self.item = self.pc.media, self.pc.port, self.pc.item
-
-    def start(self):
-        self.pc.up()
-        self.lan, self.base = self.pc.lan, f"{self.pc.base}/"
-
-    def call(self, path, method="GET", body=None):
-        return self.pc.call(method, path, body)
-
-
 class TvSite(Site):
     """Its cases share `home`, whose library `make_media` writes."""
 
