@@ -4,6 +4,8 @@ import re
 import shutil
 import unittest
 
+from harness import plain_request
+from library.catalogue.content_site import target_of
 from library.personal.works_site import WorksSite, name_of
 
 CEREMONY, HOTEL = "Videos/Wedding (2019) - Ceremony.mkv", "Private/Wedding (2019) - Hotel.mkv"
@@ -180,7 +182,7 @@ class HistoryTest(WorksSite):
         for _ in range(2):
             self.pc.call("POST", f"items/{former['id']}/plays?{LATE}")
         self.assertEqual(self.plays(BETTER_FOX), [1])
-        self.assertEqual(self.pc.status_at(former["mediaUrl"]), 410)
+        self.assertEqual(plain_request(self.pc.port, target_of(former["mediaUrl"]))[0], 410)
         self.pc.call("PUT", "queue", {"items": [former["id"]]})
         self.assertEqual([each["id"] for each in self.pc.view("queue")], [heir["id"]])
 
