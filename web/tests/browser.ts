@@ -32,12 +32,17 @@ type SiteKey =
   | "clocks"
   | "chromiumFlag"
   | "ports"
+  | "orders"
   | "release"
   | "word"
   | "background"
   | "tv"
   | "data";
 export const site = JSON.parse(process.env.HEARTH_SITE ?? "{}") as Record<SiteKey, string>;
+
+/** Has the Python side act on the home. `take_orders` of page_site.py says which orders it knows. */
+export const order = async (what: string, argument = 0) =>
+  (await fetch(`${site.orders}/${what}/${argument}`, { method: "POST" })).text();
 
 /** The headers without which the app takes a made-up answer for a proxy's. */
 export const asHome = { headers: { "Hearth-Answer": "1" } };

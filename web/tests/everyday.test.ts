@@ -242,6 +242,8 @@ test("a book lists its chapters, and a jump to one can be undone", async () => {
 });
 
 test("a book that was marked as finished gets its place back from the history", async () => {
+  // A book that plays on saves its place, which would begin it again.
+  await button(page.locator(".player-bar"), "Pause").click();
   await tour.follow({ hash: pageOf("Voyage"), labels: ["More for Voyage", "Mark as finished"] });
   await says(page, "You have finished this book.");
   await visit("#/");

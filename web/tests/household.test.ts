@@ -3,7 +3,6 @@ import { readFileSync, renameSync, writeFileSync } from "node:fs";
 import { test } from "node:test";
 import type { Page } from "playwright-core";
 import {
-  ask,
   button,
   find,
   go,
@@ -11,6 +10,7 @@ import {
   inspect,
   logIn,
   open,
+  order,
   plays,
   says,
   site,
@@ -195,15 +195,15 @@ test("several entries are removed, and an edit of a stale list is refused", asyn
 test("films are filed without their article, and show no raw text", async () => {
   renameSync(site.later, `${site.media}/Later`);
   await go(page, "#/settings/library");
+  const asked = page.waitForResponse(/\/rescan$/);
   await button(main, /^Scan/).first().click();
+  await order("settle", ((await (await asked).json()) as { run: number }).run);
   await go(page, "#/films");
-  await until("the scan has found both films", async () => {
-    const { homes } = await ask<{ homes: { scan: { state: string } }[] }>(page, "homes");
-    if (homes[0]?.scan.state !== "idle") return false;
-    await page.reload();
-    await main.locator(".card, .empty").first().waitFor();
-    return (await titles()).length === 2 && (await page.locator(".banner").count()) === 0;
-  });
+  await page.reload();
+  await until(
+    "both films are listed without a banner",
+    async () => (await titles()).length === 2 && (await page.locator(".banner").count()) === 0,
+  );
   await startsWith(["The Glass Orchard", "Salt"]);
   await main.getByRole("link", { name: /^Salt/ }).click();
   await says(page, "Drama, Mystery");

@@ -10,7 +10,9 @@ import type { Homes, Item, LoginInvitation, Page as Items } from "../src/api/typ
 import { hasAppCopy, keep, lists, newPhone, set, signIn, stored } from "./away_phone";
 import { button, go, heading, plays, site, until } from "./browser";
 
-export const [proxyPort, homePort, ordersPort] = site.ports.split(" ").map(Number);
+export { order } from "./browser";
+
+export const [proxyPort, homePort] = site.ports.split(" ").map(Number);
 
 /** A number is the status with which the proxy itself answers. A dead line answers nothing. */
 export type Line = "open" | "dead" | "flight" | number;
@@ -98,10 +100,6 @@ export async function passTenMinutes(all: Phone[]): Promise<void> {
   writeFileSync(site.clocks, new BigInt64Array([BigInt(aheadMs)]), { flag: "r+" });
   for (const { page, clockErrorMs } of all) await set(page, "clock", aheadMs + clockErrorMs);
 }
-
-/** Has page_kept_test.py act on the home. */
-export const order = async (what: "change" | "restore" | "rescan" | "stock", argument = 0) =>
-  (await fetch(`http://127.0.0.1:${ordersPort}/${what}/${argument}`, { method: "POST" })).text();
 
 export async function call<T>(path: string, method = "GET", body?: object): Promise<T> {
   const token = readFileSync(`${site.data}/token`, "utf8").trim();

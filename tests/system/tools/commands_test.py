@@ -26,6 +26,13 @@ for module in map(importlib.import_module, sys.argv[1:]):
                     print(owner.__module__, owner.__name__, case._testMethodName)
                     break
 """
+# Prints those of the given modules in which unittest finds no case.
+LIST_EMPTY = """
+import importlib, sys, unittest
+for module in map(importlib.import_module, sys.argv[1:]):
+    if not unittest.defaultTestLoader.loadTestsFromModule(module).countTestCases():
+        print(module.__name__)
+"""
 
 
 def sources(pattern):
@@ -99,8 +106,14 @@ class CommandsTest(unittest.TestCase):
     def test_a_system_test_runs_every_test_of_the_web_app(self):
         text = "".join(path.read_text() for path in SYSTEM.rglob("*_test.py"))
         names = [path.name.removesuffix(".test.ts") for path in sources("*.test.ts")]
-        self.assertEqual([name for name in names
-                          if not re.search(rf'run_\w+\((\s*\w+,)?\s*"{name}"', text)], [])
+        run = ",".join(re.findall(r'run_\w+\((?:\s*\w+,)?\s*"([\w,]+)"', text)).split(",")
+        self.assertEqual([name for name in names if name not in run], [])
+
+    def test_every_system_test_has_a_case_without_the_long_command(self):
+        """Otherwise it passes without running anything, or fails since Python 3.12."""
+        modules = [module_of(path) for path in SYSTEM.rglob("*_test.py")]
+        self.assertEqual(output_of(sys.executable, "-c", LIST_EMPTY, *modules,
+                                   env={**os.environ, "HEARTH_LONG": "0"}).split(), [])
 
     def test_no_python_module_is_dead(self):
         texts = {path: path.read_text() for path in (*sources("*.py"), *ROOT.glob("bench/*.py"))}

@@ -1,13 +1,11 @@
 """The web app's pages for accounts and families, in Chromium."""
 
-import pathlib
 import shutil
 import subprocess
-import tempfile
 import unittest
 
 from cluster import MEDIA, Cluster, free_port
-from harness import Machine, login_link, run_steps
+from harness import Machine, Site, login_link, run_steps
 from outputs.friends_lan import LAPTOP, LIBC, LanTest
 from people import OK, Person, Waiting
 from suite import PATIENCE
@@ -15,9 +13,8 @@ from suite import PATIENCE
 CLONE_NEWNS = 0x20000
 
 
-class AccountTest(unittest.TestCase):
+class AccountTest(Site):
     def setUp(self):
-        self.work = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
         self.cluster = Cluster([MEDIA], regions="eu")
         self.addCleanup(self.cluster.close)
         self.cluster.start().scanned(10)

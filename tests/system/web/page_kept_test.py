@@ -1,11 +1,12 @@
-"""What a phone keeps, in Chromium behind a reverse proxy that web/tests/kept_site.ts plays."""
+"""What a phone keeps, in Chromium behind the edge or a proxy that web/tests/kept_site.ts plays."""
 
 import shutil
 import unittest
 
+from cluster import EdgeCluster
 from ffmpeg_tools import make
-from harness import run_steps
-from web.proxied_home_site import ProxiedHomeTest
+from harness import login_link, run_steps
+from web.page_site import PageSite, ProxiedHomeTest
 
 
 def make_library(media):
@@ -51,6 +52,9 @@ class KeptPageTest(ProxiedHomeTest):
     def test_the_store_of_c8f1df08_opens_whole(self):
         self.run_in_browser("kept_golden", release="c8f1df08")
 
+    def test_the_store_of_0c8b7813_opens_whole(self):
+        self.run_in_browser("kept_golden", release="0c8b7813")
+
     def test_actions_take_all_or_refuse_and_signing_out_sends_first(self):
         song = make(self.work / "short.flac", ["anullsrc=r=8000:cl=mono:d=0.1"])
         (self.media / "Crowd").mkdir()
@@ -80,9 +84,18 @@ class KeptPageTest(ProxiedHomeTest):
         self.run_in_browser("kept_model")
 
 
-class MovieIndexTest(unittest.TestCase):
-    def test_ffmpeg_reads_the_index_of_a_kept_film(self):
-        run_steps("movie_index")
+class AwayTest(PageSite):
+    def test_keeping_and_signing_out(self):
+        for number, title in enumerate(("Ebb", "Flow", "Calm"), 1):
+            make(self.work / f"Media/Tides/{number}.flac", [f"sine=f={number}00:r=8000:d=200"],
+                 f"-metadata title={title} -metadata album=Tides -metadata track={number}")
+        make(self.work / "Media/TV/Quay S01E01 Arrival.mp4", ["testsrc=s=64x36:r=2:d=30"],
+             "-preset ultrafast -pix_fmt yuv420p")
+        cluster = self.settled_cluster(4, EdgeCluster)
+        # Without the flag, Chromium starts no service worker under the cluster's certificate.
+        run_steps("away", login=login_link(cluster), url=cluster.edge["url"],
+                  media=self.work / "Media", key=cluster.data / "home/https/certificate.pem",
+                  chromiumFlag="--ignore-certificate-errors")
 
 
 if __name__ == "__main__":

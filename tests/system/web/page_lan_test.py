@@ -1,14 +1,12 @@
 """The web app in Chromium on a LAN: the first run, and a place that is visited."""
 
 import os
-import pathlib
 import shutil
 import subprocess
-import tempfile
 import unittest
 
 from cluster import MEDIA, Cluster, free_port, wait_for
-from harness import Machine, login_link, run_steps
+from harness import LINK, login_link, run_steps
 from outputs.dlna_site import write_track
 from outputs.friends_lan import LAPTOP, LanTest, end, ip
 from suite import long_only
@@ -17,41 +15,35 @@ from web.page_music_library import song
 
 class FirstRunTest(LanTest):
     def setUp(self):
-        work = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
-        self.server, self.pc = Machine(work / "server"), Machine(work / "pc")
-        self.addCleanup(self.server.stop)
-        self.addCleanup(self.pc.stop)
+        self.pc = self.machine("pc")
         shutil.copytree(MEDIA / "Music", self.pc.folder / "Records")
 
+    def start(self, *flags, until=LINK):
+        """Starts a standalone home, and returns the link that it prints."""
+        return self.pc.start("home", "--standalone", "--admin", "127.0.0.1:0", *flags,
+                             until=until)[1]
+
     def test_four_steps_and_the_lan_address(self):
-        invitation = self.server.start("serve", "--public", "localhost:21000",
-                                       until=r"hearth://\S+")
-        started = self.pc.start("home", "--standalone", "--admin", "127.0.0.1:0",
-                                "--public-url", "https://media.hearth.test",
-                                "--public-listen", f"127.0.0.1:{free_port()}",
-                                until=r"Open (http://\S+)\n")
-        run_steps("first_run", login=started.group(1), invitation=invitation.group(),
-                  url=f"http://{LAPTOP}:24378")
+        invitation = self.serve()
+        login = self.start("--public-url", "https://media.hearth.test",
+                           "--public-listen", f"127.0.0.1:{free_port()}")
+        run_steps("first_run", login=login, invitation=invitation, url=f"http://{LAPTOP}:24378")
 
     @long_only  # The first run again, at another address.
     def test_from_another_computer(self):
-        started = self.pc.start("home", "--standalone", "--admin", "127.0.0.1:0",
-                                until=r"another computer in this network, open (http://\S+)\n")
+        login = self.start(until=r"another computer in this network, open (http://\S+)\n")
         with self.as_device():
-            run_steps("remote_first_run", login=started.group(1))
+            run_steps("remote_first_run", login=login)
 
     def test_the_owner_looks_after_the_home_from_a_phone(self):
         disk = self.pc.folder / "disk"
         for name in ("Music", "Films"):
             shutil.copytree(MEDIA / name, disk / name)
-        started = self.pc.start("home", "--standalone", "--admin", "127.0.0.1:0",
-                                until=r"Open (http://\S+)\n")
-        run_steps("manage", login=started.group(1), media=disk)
+        run_steps("manage", login=self.start(), media=disk)
 
     def test_the_settings_keep_linked_folders_and_a_proxy(self):
-        started = self.pc.start("home", "--standalone", "--media", self.pc.folder / "Records",
-                                "--follow-symlinks", until=r"Open (http://\S+)\n")
-        run_steps("kept_settings", login=started.group(1))
+        run_steps("kept_settings",
+                  login=self.start("--media", self.pc.folder / "Records", "--follow-symlinks"))
         self.pc.stop()
         self.pc.environment["HEARTH_NODE__DATA"] = str(self.pc.data)
         shown = self.pc.run("config", "show", "home")
@@ -64,7 +56,7 @@ class FirstRunTest(LanTest):
            "link set tailnet up", "addr add 100.101.102.103/32 dev tailscale0")
         self.addCleanup(ip, "link del tailscale0")
         started = self.pc.start("home", "--lan", "auto", "--media", self.pc.folder / "Records",
-                                until=r"Open (http://\S+)\n")
+                                until=LINK)
         run_steps("vpn", login=started.group(1), url="http://100.101.102.103:24378")
 
 

@@ -1,38 +1,22 @@
 """The web app's music player in Chromium, and its logic in Node."""
 
-import pathlib
-import tempfile
 import unittest
 
-from cluster import Cluster
-from harness import login_link, run_steps
+from harness import run_steps
 from web.page_music_library import make_music, make_samples, song
+from web.page_site import PageSite
 
 
-class LogicTest(unittest.TestCase):
-    def test_queue_windowing_and_routes(self):
-        run_steps("logic")
-        run_steps("lists")
-
-    def test_the_page_of_a_screen_suits_old_browsers(self):
-        run_steps("old_browsers")
-
-    def test_the_catalogues_of_languages(self):
-        run_steps("words")
+class LogicTest(PageSite):
+    def test_the_steps_that_need_no_browser(self):
+        run_steps("logic,lists,words,old_browsers,movie_index,gapless",
+                  media=make_samples(self.work))
 
 
-class MusicTest(unittest.TestCase):
-    def setUp(self):
-        self.work = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
-
-    def test_files_are_split_into_frames(self):
-        run_steps("gapless", media=make_samples(self.work))
-
+class MusicTest(PageSite):
     def test_albums_lyrics_mixes_and_books(self):
-        cluster = Cluster([make_music(self.work / "Media")], regions="eu")
-        self.addCleanup(cluster.close)
-        cluster.start().scanned(9)
-        run_steps("music", login=login_link(cluster))
+        make_music(self.work / "Media")
+        run_steps("music", login=self.cluster_login(9))
 
     def test_pages_show_the_homes_answers(self):
         media = make_music(self.work / "Media")
@@ -41,10 +25,7 @@ class MusicTest(unittest.TestCase):
         for number, title in enumerate(titles, 1):
             song(media / f"Voltage/{number}.flac", "sine=r=8000:d=5", title=title, track=number,
                  album="High Voltage", artist="AC/DC", genre="Hard Rock", date=1976)
-        cluster = Cluster([media], regions="eu")
-        self.addCleanup(cluster.close)
-        cluster.start().scanned(9 + len(titles))
-        run_steps("answers", login=login_link(cluster))
+        run_steps("answers", login=self.cluster_login(9 + len(titles)))
 
 
 if __name__ == "__main__":

@@ -1,13 +1,11 @@
 """A tour of every screen and menu of the web app. web/tests/tour.test.ts finds them by itself."""
 
-import pathlib
-import tempfile
 import unittest
 
 from ffmpeg_tools import make, output_of
-from harness import Home, run_steps
+from harness import run_steps
 from library.films.evening_library import CUES, QUICK, Photos, put
-from outputs import upnp
+from web.page_site import PageSite, needs_lan
 
 # All names are Greek, so that a Latin word on the screen is the app's own. One search finds all.
 WORD = "Νησί"
@@ -62,17 +60,14 @@ def make_library(media, work):
     put(media / f"Διακοπές/{WORD} Άμμος.dng", photos.raw("2021:05:03 10:00:00"))
 
 
-@unittest.skipUnless(upnp.has_own_network(), "the LAN's port needs a network namespace of its own")
-class TourTest(unittest.TestCase):
+@needs_lan
+class TourTest(PageSite):
     def test_every_screen_and_menu(self):
-        work = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
-        make_library(work / "Media", work)
-        home = self.enterContext(Home.standalone(work, "--lan", "lo", "--name", "Σπίτι"))
-        assert home.settle().ask("library", "search", WORD)["items"]
+        make_library(self.work / "Media", self.work)
+        home = self.settled_home("--lan", "lo", "--name", "Σπίτι")
         home.ask("person", "add", "Νίκος", "--folder", f"{FOLDER}/Θήκη 1",
                  "--folder", "Βιβλία", "--folder", "Ταινίες")
-        run_steps("tour", login=home.link,
-                  word=WORD, background=BACKGROUND)
+        run_steps("tour", login=home.link, word=WORD, background=BACKGROUND)
 
 
 if __name__ == "__main__":
