@@ -37,9 +37,8 @@ const home = `homes/${(await ask<Homes>(page, "homes")).homes[0]?.id}`;
 
 const view = async (name: string) => (await ask<Listed>(page, `${home}/views/${name}`)).items;
 const titlesIn = async (name: string) => (await view(name)).map(({ title }) => title);
-const items = (
-  await Promise.all(["albums", "tracks", "films", "series", "episodes"].map(view))
-).flat();
+const namedViews = ["albums", "tracks", "films", "series", "episodes"];
+const items = (await Promise.all(namedViews.map(view))).flat();
 const idOf = (name: string) => items.find(({ title }) => title === name)?.id ?? assert.fail(name);
 const visit = (hash: string) => tour.follow({ hash, labels: [] });
 const pageOf = (title: string) => `#/item/${idOf(title)}`;
@@ -242,8 +241,7 @@ test("a book lists its chapters, and a jump to one can be undone", async () => {
 });
 
 test("a book that was marked as finished gets its place back from the history", async () => {
-  // A book that plays on saves its place, which would begin it again.
-  await button(page.locator(".player-bar"), "Pause").click();
+  await button(page.locator(".player-bar"), "Pause").click(); // Playing on would begin it again.
   await tour.follow({ hash: pageOf("Voyage"), labels: ["More for Voyage", "Mark as finished"] });
   await says(page, "You have finished this book.");
   await visit("#/");
