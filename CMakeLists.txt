@@ -66,7 +66,8 @@ endif()
 add_link_options(LINKER:--build-id LINKER:--as-needed)
 # Without a run path, the programs of a GCC in a folder of its own would load the system's older
 # libstdc++. A system's own compiler needs none.
-execute_process(COMMAND "${CMAKE_CXX_COMPILER}" ${hearth_gcc_options} -print-file-name=libstdc++.so.6
+execute_process(
+  COMMAND "${CMAKE_CXX_COMPILER}" ${hearth_gcc_options} -print-file-name=libstdc++.so.6
   OUTPUT_VARIABLE runtime OUTPUT_STRIP_TRAILING_WHITESPACE COMMAND_ERROR_IS_FATAL ANY)
 file(REAL_PATH "${runtime}" runtime)
 cmake_path(GET runtime PARENT_PATH runtime_folder)

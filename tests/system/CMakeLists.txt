@@ -28,7 +28,7 @@ foreach(file IN LISTS files)
     LABELS "system;system_${stem}" FIXTURES_REQUIRED demo_library ENVIRONMENT "${environment}")
 endforeach()
 
-# Gives the tests whose paths match `pattern` so many locks in turn, of which each runs one at a time.
+# Deals the tests whose paths match `pattern` out to `count` chains. A chain runs one at a time.
 function(hearth_chain_tests lock count pattern)
   list(FILTER files INCLUDE REGEX "${pattern}")
   set(chain 0)

@@ -59,7 +59,7 @@ TEST(PersonalReplay, TheFolderOfEachReleaseGivesItsRecordedSnapshot) {
     expect_replay(archive.path().stem().stem(), library.personal().log());
     ++opened;
   }
-  EXPECT_GE(opened, 9);
+  EXPECT_GE(opened, 11);
 }
 
 TEST(PersonalReplay, DrawnRecordsGiveTheirRecordedSnapshot) {

@@ -63,7 +63,8 @@ class Home(Machine):
         def opened():
             assert self.process.poll() is None, f"the home ended: {self.log()[-2000:]}"
             try:
-                return self.open_page(f"http://127.0.0.1:{self.port}/login?token={self.api_token()}")
+                token = self.api_token()
+                return self.open_page(f"http://127.0.0.1:{self.port}/login?token={token}")
             except OSError:
                 return None
         return wait_for("the home's API", opened)
