@@ -57,7 +57,7 @@ foreach(program IN LISTS programs)
     hearth_warnings hearth_tests_main GTest::gmock hearth_tests_warnings)
   if(NOT program STREQUAL "tidy")  # All regular expressions.
     target_compile_options(${program}_tests PRIVATE ${HEARTH_TEST_OPTIONS})
-    target_precompile_headers(${program}_tests REUSE_FROM hearth_tests_precompiled)
+    hearth_reuse_header(${program}_tests hearth_tests_precompiled)
   endif()
 endforeach()
 hearth_link_first(replication_tests messages storage machines library)

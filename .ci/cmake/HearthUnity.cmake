@@ -26,6 +26,14 @@ set(hearth_common_headers <algorithm> <any> <array> <atomic> <charconv> <chrono>
   <variant> <vector> <fmt/format.h> <fmt/ranges.h> <nlohmann/json.hpp>)
 add_compile_definitions($<TARGET_PROPERTY:fmt::fmt,INTERFACE_COMPILE_DEFINITIONS>)
 
+# hearth_reuse_header(<target> <target with a precompiled header>). In the presets without such
+# headers, CMake would warn many times for each target.
+function(hearth_reuse_header target header)
+  if(NOT CMAKE_DISABLE_PRECOMPILE_HEADERS)
+    target_precompile_headers(${target} REUSE_FROM ${header})
+  endif()
+endfunction()
+
 # hearth_alone(<source>...): those that cannot share a unit with their neighbours.
 function(hearth_alone)
   set_source_files_properties(${ARGN} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
@@ -162,7 +170,7 @@ function(hearth_unity name)
     target_precompile_headers(${header} PRIVATE ${headers})
   endif()
   target_compile_options(${target} PRIVATE ${options})
-  target_precompile_headers(${target} REUSE_FROM ${header})
+  hearth_reuse_header(${target} ${header})
 endfunction()
 
 # hearth_link_first(<target> <name of hearth_unity>...). The linker keeps the first copy of each
