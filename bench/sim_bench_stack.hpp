@@ -26,6 +26,7 @@ class Stack final : public sim::Observer {
   void page_shown(const NodeId&, const NodeId&, const home::ItemsPage&) override {}
   void playback_asked(const sim::PlaybackStart&) override {}
   void playback_began(sim::PlaybackId, Millis) override {}
+  void player_started(sim::PlaybackId, Millis) override {}
   void bytes_played(sim::PlaybackId, const ItemVersion&, std::uint64_t, BytesView) override {}
   void playback_broke(sim::PlaybackId, const Error&) override {}
   void playback_resumed(sim::PlaybackId, Millis) override {}
