@@ -30,6 +30,6 @@ foreach(language IN ITEMS C CXX)
   set(CMAKE_${language}_FLAGS_INIT "-idirafter ${CMAKE_SYSROOT}/usr/include/aarch64-linux-gnu")
 endforeach()
 foreach(kind IN ITEMS EXE SHARED MODULE)
-  set(CMAKE_${kind}_LINKER_FLAGS_INIT
-    "-B${lld_folder} -B${CMAKE_SYSROOT}/usr/lib/aarch64-linux-gnu")
+  string(JOIN " " CMAKE_${kind}_LINKER_FLAGS_INIT "-B${lld_folder}"
+    "-B${CMAKE_SYSROOT}/usr/lib/aarch64-linux-gnu" "-L${CMAKE_SYSROOT}/lib/aarch64-linux-gnu")
 endforeach()
