@@ -25,7 +25,7 @@ set(ENV{PKG_CONFIG_LIBDIR}
 find_program(HEARTH_LLD ld.lld REQUIRED)
 file(REAL_PATH "${HEARTH_LLD}" lld)
 cmake_path(GET lld PARENT_PATH lld_folder)
-# This one also knows nothing of Debian's folders for each architecture.
+# conda-forge's cross compiler does not search Debian's multiarch folders either.
 foreach(language IN ITEMS C CXX)
   set(CMAKE_${language}_FLAGS_INIT "-idirafter ${CMAKE_SYSROOT}/usr/include/aarch64-linux-gnu")
 endforeach()
