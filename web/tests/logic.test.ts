@@ -16,6 +16,7 @@ import {
   visibleSections,
 } from "../src/ui/windowing";
 import { zoomed } from "../src/items/zoom";
+import { indexLeftAt } from "../src/play_rules/chapters";
 import { untouchedEpisodesMax } from "../src/play_rules/evening";
 import { advance, progressFrom, type Moment } from "../src/play_rules/progress";
 import { nextPlace, previousPlace } from "../src/play_rules/steps";
@@ -179,6 +180,17 @@ test("a path is told in plain words and in bits a second", () => {
 test("a shuffled queue keeps the files of a book in order, behind the songs", () => {
   const mixed = shuffle(queueOf([1, 11, 2, 12, 3, 13]), randomFrom(1), (item) => item > 10);
   assert.deepEqual(itemsOf(mixed).slice(3), [11, 12, 13]);
+});
+
+test("a book begins at its first file, and goes on where it was left", () => {
+  const leftAt = (...files: Partial<Item>[]) => indexLeftAt(files as Item[]);
+  const [monday, tuesday] = [{ playedAt: "2026-01-05" }, { playedAt: "2026-01-06" }];
+  assert.equal(leftAt({}, {}, {}), 0);
+  assert.equal(leftAt({}, { ...tuesday, positionMs: 5000 }, monday), 1);
+  assert.equal(leftAt(tuesday, monday, {}), 1);
+  assert.equal(leftAt(monday, monday, monday), 0, "it was marked as finished");
+  assert.equal(leftAt({ playCount: 1 }, {}, {}), 1, "the history was cleared");
+  assert.equal(leftAt({}, { positionMs: 5000 }, { playCount: 1 }), 1, "the history was cleared");
 });
 
 test("loudness follows the album within an album, and the track elsewhere", () => {

@@ -46,6 +46,20 @@ export const isBookBegun = (files: Item[]): boolean =>
   files.some(({ positionMs }) => positionMs) ||
   (files.some(({ playCount }) => playCount) && !files.every(({ playCount }) => playCount));
 
+/**
+ * The file of a book that was played last, or the one after it if that was finished. It follows
+ * media/play_rule.cpp. A cleared history leaves places and counts, but no dates.
+ */
+export function indexLeftAt(files: Item[]): number {
+  const recency = files.map(({ playedAt, positionMs, playCount }) =>
+    playedAt ? Date.parse(playedAt) : positionMs ? 2 : playCount ? 1 : 0,
+  );
+  const latest = Math.max(0, ...recency);
+  if (latest === 0) return 0;
+  const last = recency.lastIndexOf(latest);
+  return files[last]?.positionMs ? last : (last + 1) % files.length;
+}
+
 /** How long the files of the current book last that follow the current one in the queue. */
 export function laterPartsMs({ entries, index }: Queue<Item>): number {
   const book = entries[index]?.item.albumId;

@@ -2,6 +2,7 @@
 
 import { computed, signal } from "@preact/signals";
 import type { Item } from "../api/types";
+import { indexLeftAt } from "../play_rules/chapters";
 import type { search } from "../text/search";
 import { copyOf } from "./copies";
 import { recalled, remembered } from "./database";
@@ -178,14 +179,8 @@ export function keptList({ home, view, parent, words }: Question): Item[] | unde
 
 /** Follows media/play_rule.cpp: a book goes on where it was left, and a series at its next episode. */
 function startIn(root: Item | undefined, files: Item[]): number {
-  if (!root?.audiobook)
-    return Math.max(
-      0,
-      files.findIndex(({ id }) => id === root?.nextId),
-    );
-  const [last] = [...files].reverse().sort(byLastPlay);
-  const wasFinished = !!last?.playedAt && !last.positionMs;
-  return last ? (files.indexOf(last) + (wasFinished ? 1 : 0)) % files.length : 0;
+  const next = files.findIndex(({ id }) => id === root?.nextId);
+  return root?.audiobook ? indexLeftAt(files) : Math.max(0, next);
 }
 
 export function keptQueue(
