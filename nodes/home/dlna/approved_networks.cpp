@@ -26,6 +26,8 @@ constexpr std::size_t approved_networks_max = 64;
 constexpr Millis first_network_patience = std::chrono::minutes(2);
 /// The kernel gives up on ARP after three seconds.
 constexpr Millis router_patience{3000};
+/// After so long a gap between two looks, the computer has slept and may have been carried away.
+constexpr Millis sleep_gap_min{5000};
 constexpr unsigned looks_between_probes = 5;
 
 bool is_loopback_address(const std::string& address) {
@@ -75,6 +77,18 @@ std::string network_id(const LanInterface& lan, bool probes) {
   return mac.empty() ? "" : fmt::format("{} via {}", subnet_of(lan), mac);
 }
 
+/// Returns whether `id` is new among `approved`.
+bool add_network(std::vector<std::string>& approved, const std::string& id) {
+  if (id.empty() || std::ranges::count(approved, id) != 0) {
+    return false;
+  }
+  approved.push_back(id);
+  while (approved.size() > approved_networks_max) {
+    approved.erase(approved.begin());
+  }
+  return true;
+}
+
 }  // namespace
 
 ApprovedNetworks::ApprovedNetworks(std::filesystem::path file) : file_(std::move(file)) {
@@ -97,24 +111,30 @@ void ApprovedNetworks::choose(const std::string& interfaces, Occasion occasion) 
   static_cast<void>(save(approved_));  // A full disk must not keep the home from playing.
 }
 
+ApprovedNetworks::Network ApprovedNetworks::look_at(const LanInterface& lan, bool probes) const {
+  Network found{lan, network_id(lan, probes), wall_now(), link_changes_of(lan)};
+  const auto last = std::ranges::find(present_, lan, &Network::lan);
+  if (last == present_.end() || found.seen_at - followed_at_ >= sleep_gap_min) {
+    return found;
+  }
+  const bool has_stayed = last->link_changes == found.link_changes;
+  found.is_chosen = has_stayed && last->is_chosen;
+  // After a change of access points, the kernel asks for the router again, which must cut no film.
+  const bool is_same = has_stayed || found.seen_at - last->seen_at < router_patience;
+  return is_same && !last->id.empty() && !found.id.contains(" via ") ? *last : found;
+}
+
 void ApprovedNetworks::follow(const std::vector<LanInterface>& lans) {
-  const auto now = wall_now();
-  const auto before = std::exchange(present_, {});
   const bool probes = ++looks_ % looks_between_probes == 0;
+  std::vector<Network> found;
   for (const auto& lan : lans) {
-    if (is_loopback_address(lan.address)) {
-      continue;
+    if (!is_loopback_address(lan.address)) {
+      found.push_back(look_at(lan, probes));
     }
-    const Network found{lan, network_id(lan, probes), now};
-    // The kernel may be asking for the router's address again, which must not cut a film.
-    const auto last = std::ranges::find(before, lan, &Network::lan);
-    const bool keeps_last =
-        found.id.empty() && last != before.end() && now - last->seen_at < router_patience;
-    present_.push_back(keeps_last ? *last : found);
   }
-  if (now < approves_until_) {
-    approve_first_networks(now);
-  }
+  present_ = std::move(found);
+  followed_at_ = wall_now();
+  approve_chosen_networks(followed_at_);
   const bool is_waiting = knows_all_routers() && !waiting().empty();
   if (!std::exchange(was_waiting_, is_waiting) && is_waiting) {
     logs::warning("lan.new_network",
@@ -123,21 +143,27 @@ void ApprovedNetworks::follow(const std::vector<LanInterface>& lans) {
   }
 }
 
-void ApprovedNetworks::approve_first_networks(WallTime now) {
-  const bool is_connected = std::ranges::any_of(
-      present_, [](const Network& each) { return !is_inner_bridge(each.lan.name); });
-  if (auto approved = with_present(); approved != approved_) {
-    approved_ = std::move(approved);
+void ApprovedNetworks::approve_chosen_networks(WallTime now) {
+  const bool chooses_all = now < approves_until_;
+  bool has_news = false;
+  for (auto& each : present_) {
+    each.is_chosen = each.is_chosen || chooses_all;
+    if (!each.id.empty() && std::exchange(each.is_chosen, false)) {
+      has_news = add_network(approved_, each.id) || has_news;
+    }
+  }
+  if (has_news) {
     static_cast<void>(save(approved_));
   }
-  if (is_connected || !awaits_network_) {
-    approves_until_ =
-        knows_all_routers() ? WallTime{} : std::min(approves_until_, now + router_patience);
+  const auto is_connected = [](const Network& each) { return !is_inner_bridge(each.lan.name); };
+  if (chooses_all && (!awaits_network_ || std::ranges::any_of(present_, is_connected))) {
+    approves_until_ = {};
   }
 }
 
 bool ApprovedNetworks::is_approved(const Network& network) const {
-  return !network.id.empty() && std::ranges::count(approved_, network.id) != 0;
+  return network.is_chosen ||
+         (!network.id.empty() && std::ranges::count(approved_, network.id) != 0);
 }
 
 bool ApprovedNetworks::knows_all_routers() const {
@@ -149,8 +175,8 @@ bool ApprovedNetworks::allows(const std::string& own_address) const {
     if (each.lan.address != own_address) {
       return true;
     }
-    const auto id = is_approved(each) ? network_id(each.lan, false) : "";
-    return is_approved(each) && (id.empty() || id == each.id);
+    return is_approved(each) && ((!each.id.empty() && network_id(each.lan, false) == each.id) ||
+                                 is_approved(look_at(each.lan, false)));
   };
   const auto has_address = [&](const Network& each) { return each.lan.address == own_address; };
   return is_loopback_address(own_address) ||
@@ -169,21 +195,12 @@ std::string ApprovedNetworks::waiting() const {
   return fmt::format("{}", fmt::join(subnets, ", "));
 }
 
-std::vector<std::string> ApprovedNetworks::with_present() const {
+Result<void> ApprovedNetworks::approve() {
   auto approved = approved_;
   for (const auto& each : present_) {
-    if (!each.id.empty() && std::ranges::count(approved, each.id) == 0) {
-      approved.push_back(each.id);
-    }
+    add_network(approved, each.id);
   }
-  while (approved.size() > approved_networks_max) {
-    approved.erase(approved.begin());
-  }
-  return approved;
-}
-
-Result<void> ApprovedNetworks::approve() {
-  if (auto approved = with_present(); approved != approved_) {
+  if (approved != approved_) {
     HEARTH_TRY(save(approved));
     approved_ = std::move(approved);
   }
@@ -197,6 +214,9 @@ Result<void> ApprovedNetworks::approve() {
 
 Result<void> ApprovedNetworks::forget() {
   approved_.clear();
+  for (auto& each : present_) {
+    each.is_chosen = false;
+  }
   approves_until_ = {};
   return save(approved_);
 }

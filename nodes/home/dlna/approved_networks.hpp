@@ -11,7 +11,9 @@
 namespace hearth::dlna {
 
 /// ApprovedNetworks decides where a service that needs no login may answer. A network is known by
-/// its subnet and its router's MAC address, because a café may have the subnet of the home.
+/// its subnet and its router's MAC address, because a café may have the subnet of the home. While
+/// the router is silent, the network stays the same until its link goes down, its address changes,
+/// the computer sleeps or another router answers.
 ///
 /// Call `choose` at the start and after each change of the service's switch, and `follow` once a
 /// second while the service is on.
@@ -42,14 +44,16 @@ class ApprovedNetworks final {
  private:
   struct Network {
     LanInterface lan;
-    std::string id;  ///< Empty while its router does not answer.
+    std::string id;  ///< Empty until its router has answered.
     WallTime seen_at;
+    std::uint32_t link_changes = 0;  ///< At `seen_at`.
+    bool is_chosen = false;  ///< The owner turned the service on here, and its id is to come.
   };
 
+  [[nodiscard]] Network look_at(const LanInterface& lan, bool probes) const;
   [[nodiscard]] bool is_approved(const Network& network) const;
   [[nodiscard]] bool knows_all_routers() const;
-  [[nodiscard]] std::vector<std::string> with_present() const;
-  void approve_first_networks(WallTime now);
+  void approve_chosen_networks(WallTime now);
   [[nodiscard]] Result<void> save(const std::vector<std::string>& approved) const;
 
   std::filesystem::path file_;
@@ -58,6 +62,7 @@ class ApprovedNetworks final {
   std::vector<Network> present_;
   /// It is a time of day, because the steady clock stands still while a laptop travels asleep.
   WallTime approves_until_{};
+  WallTime followed_at_{};  ///< Likewise.
   bool awaits_network_ = false;
   bool was_waiting_ = false;
   unsigned looks_ = 0;

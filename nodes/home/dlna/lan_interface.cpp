@@ -10,6 +10,7 @@
 #include <fmt/format.h>
 #include <fstream>
 #include <ifaddrs.h>
+#include <linux/rtnetlink.h>
 #include <memory>
 #include <net/if.h>
 #include <net/if_arp.h>
@@ -17,6 +18,7 @@
 #include <set>
 #include <sstream>
 #include <sys/ioctl.h>
+#include <utility>
 
 namespace hearth::dlna {
 
@@ -115,6 +117,37 @@ std::string mac_of(const std::string& interface, const std::string& address) {
   std::array<std::uint8_t, 6> mac{};
   std::memcpy(mac.data(), request.arp_ha.sa_data, mac.size());
   return fmt::format("{:02x}", fmt::join(mac, ":"));
+}
+
+/// It asks by rtnetlink(7), because sysfs may show the interfaces of another network namespace.
+std::uint32_t link_changes_of(const LanInterface& lan) {
+  struct {
+    nlmsghdr header;
+    ifinfomsg link;
+  } request{};
+  request.header.nlmsg_len = sizeof request;
+  request.header.nlmsg_type = RTM_GETLINK;
+  request.header.nlmsg_flags = NLM_F_REQUEST;
+  request.link.ifi_index = static_cast<int>(lan.index);
+  const UniqueFd kernel(::socket(AF_NETLINK, SOCK_RAW | SOCK_CLOEXEC, NETLINK_ROUTE));
+  ::send(kernel.get(), &request, sizeof request, 0);
+  std::array<char, 8192> answer{};
+  const auto size = ::recv(kernel.get(), answer.data(), answer.size(), MSG_DONTWAIT);
+  std::memcpy(&request, answer.data(), sizeof request);
+  // Attributes follow a head like that of the request.
+  struct {
+    rtattr head;
+    std::uint32_t number;
+  } attribute{};
+  for (auto at = sizeof request;
+       request.header.nlmsg_type == RTM_NEWLINK && std::cmp_less_equal(at + sizeof attribute, size);
+       at += std::max<std::size_t>(RTA_ALIGN(attribute.head.rta_len), sizeof(rtattr))) {
+    std::memcpy(&attribute, &answer.at(at), sizeof attribute);
+    if (attribute.head.rta_type == IFLA_CARRIER_CHANGES) {
+      return attribute.number;
+    }
+  }
+  return 0;
 }
 
 bool is_inner_bridge(const std::string& name) {

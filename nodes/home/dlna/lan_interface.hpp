@@ -3,6 +3,7 @@
 #include "messages/base/result.hpp"
 
 #include <cstddef>
+#include <cstdint>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -39,6 +40,9 @@ struct DefaultRoute {
 
 /// The MAC address in the kernel's neighbour table. Empty if there is none.
 [[nodiscard]] std::string mac_of(const std::string& interface, const std::string& address);
+
+/// How often the interface's link has gone up or down. Zero if the kernel does not tell.
+[[nodiscard]] std::uint32_t link_changes_of(const LanInterface& lan);
 
 /// Whether the interface leads only to this computer's containers or virtual machines.
 [[nodiscard]] bool is_inner_bridge(const std::string& name);

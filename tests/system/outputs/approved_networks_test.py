@@ -2,7 +2,9 @@
 
 import random
 import shutil
+import signal
 import socket
+import time
 import unittest
 
 from cluster import wait_for
@@ -16,6 +18,8 @@ ROUTER = "10.77.0.1"
 HOME, CAFE, HOTEL = (f"02:00:00:00:00:0{number}" for number in (1, 2, 3))
 FLAGS = ("--lan", "auto", "--dlna", "auto")
 SILENCE_S = 0.5  # No answer may come for so long, which a slow machine cannot fail.
+GRACE_S = 3  # For so long, the home waits for a router after its link has changed.
+SLEEP_S = 5  # A home that stands still for so long has slept.
 
 
 class NetworksTest(LanTest):
@@ -35,6 +39,17 @@ class NetworksTest(LanTest):
                    "neigh flush dev eth0")
             ip("link set wlan0 up", f"addr add {address}/24 dev wlan0",
                f"route add default via {ROUTER}")
+
+    def silence_router(self):
+        """The link stays up, and the kernel has forgotten the router, as after a minute."""
+        with self.as_device():
+            ip(f"addr del {ROUTER}/24 dev eth0")
+        ip("neigh flush dev wlan0")
+
+    def wake_router(self, router):
+        with self.as_device():
+            ip(f"link set eth0 address {router}", f"addr add {ROUTER}/24 dev eth0")
+        ip("neigh flush dev wlan0")
 
     def start(self, *flags):
         self.page = self.pc.up("--media", self.pc.folder / "Music", *flags).page
@@ -74,6 +89,55 @@ class NetworksTest(LanTest):
         with self.as_device():
             self.assertIsNone(upnp.discover(TV, patience=SILENCE_S))
         self.assertIn("hearth network approve", self.pc.run("dlna", "status"))
+
+    def test_a_silent_router_ends_nothing_until_another_one_answers(self):
+        self.start(*FLAGS)
+        wait_for("DLNA", self.serves)
+        self.silence_router()
+        time.sleep(GRACE_S + 2)
+        self.assertTrue(self.serves())
+        wait_for("the answer to TV apps", self.is_found_by_apps)
+        self.assertNotIn("network", self.findings())
+        self.wake_router(CAFE)
+        wait_for("the refusal", lambda: not self.serves())
+        self.expect_silence()
+
+    def test_a_silent_router_is_unknown_after_a_short_break_of_the_link_or_a_sleep(self):
+        def break_link():
+            with self.as_device():
+                ip("link set eth0 down", "link set eth0 up", "route add 224.0.0.0/4 dev eth0")
+
+        def sleep():
+            self.pc.process.send_signal(signal.SIGSTOP)
+            time.sleep(SLEEP_S)
+            self.pc.process.send_signal(signal.SIGCONT)
+
+        self.start(*FLAGS)
+        for leave in (break_link, sleep):
+            wait_for("DLNA", self.serves)
+            self.silence_router()
+            leave()
+            wait_for("the refusal", lambda: not self.serves())
+            self.expect_silence()
+            self.wake_router(HOME)
+
+    def test_the_switch_approves_its_network_once_the_router_answers(self):
+        self.silence_router()
+        self.start("--standalone")
+        self.pc.run("dlna", "on")
+        time.sleep(GRACE_S + 2)
+        self.assertTrue(self.serves())
+        self.wake_router(HOME)
+        wait_for("the approval", lambda: HOME in (self.pc.data / "dlna_networks.json").read_text())
+        self.start()
+        wait_for("DLNA", self.serves)
+
+    def test_the_switch_approves_no_router_that_answers_after_a_journey(self):
+        self.silence_router()
+        self.start("--standalone")
+        self.pc.run("dlna", "on")
+        self.travel(CAFE)
+        self.expect_silence()
 
     def test_the_owners_phone_plays_behind_a_new_router_and_approves_it(self):
         self.start(*FLAGS)
