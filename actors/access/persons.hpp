@@ -19,8 +19,8 @@ struct SetPerson;
 /// The person whose folders and history a household TV uses, unless the owner names another.
 inline constexpr std::string_view tv_person = "Family";
 
-/// Whether a new login might be meant for one of `persons` rather than for the owner. The person of
-/// the TV does not count, because a household of one has it too.
+/// Whether anybody but the owner lives in the household. The person of the TV does not count,
+/// because a household of one has it too.
 [[nodiscard]] bool has_family(const std::vector<Grant>& persons);
 /// The names of `persons`, separated by commas.
 [[nodiscard]] std::string person_names(const std::vector<Grant>& persons);

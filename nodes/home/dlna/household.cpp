@@ -1,5 +1,6 @@
 #include "nodes/home/dlna/household.hpp"
 
+#include "actors/access/persons.hpp"
 #include "messages/home/access_commands.hpp"
 #include "messages/home/list_options.hpp"
 #include "nodes/common/support/config/home_choices.hpp"
@@ -49,6 +50,22 @@ void any_home(media::MediaSource& source, const HomeTest& test,
   });
 }
 
+Result<void> save_household(const std::filesystem::path& file, const ShownFolders& shown,
+                            const std::set<NodeId>& families) {
+  const auto texts_of = [](const auto& ids) {
+    auto texts = nlohmann::ordered_json::array();
+    for (const auto& id : ids) {
+      texts.push_back(to_text(id));
+    }
+    return texts;
+  };
+  const nlohmann::ordered_json json{{"version", 1},
+                                    {"everything", shown.is_everything},
+                                    {"folders", texts_of(shown.some)},
+                                    {"families", texts_of(families)}};
+  return save_choice(file, input::dump_json(json) + "\n");
+}
+
 }  // namespace
 
 Household::Household(http::EventLoop& loop, media::MediaSource& whole, std::filesystem::path file,
@@ -65,7 +82,15 @@ Household::Household(http::EventLoop& loop, media::MediaSource& whole, std::file
       stored.some.push_back(*id);
     }
   }
-  choice_ = std::move(stored);
+  for (const auto& text : tolerant::list_in(json, "families")) {
+    if (const auto home = NodeId::parse(text.is_string() ? text.get<std::string>() : "")) {
+      families_.insert(*home);
+    }
+  }
+  // The file may have been written only to note a family.
+  if (stored.is_everything || !stored.some.empty() || families_.empty()) {
+    choice_ = std::move(stored);
+  }
 }
 
 void Household::choose(const ShownFolders& wanted, const media::Reply<void>& reply) {
@@ -113,29 +138,46 @@ void Household::find_folder(const ItemId& id, const media::Reply<void>& reply) {
 }
 
 Result<void> Household::save(const ShownFolders& wanted) {
-  auto folders = nlohmann::ordered_json::array();
-  for (const auto& id : wanted.some) {
-    folders.push_back(to_text(id));
-  }
-  const nlohmann::ordered_json json{
-      {"version", 1}, {"everything", wanted.is_everything}, {"folders", folders}};
-  HEARTH_TRY(save_choice(file_, input::dump_json(json) + "\n"));
+  HEARTH_TRY(save_household(file_, wanted, wanted.is_everything ? std::set<NodeId>() : families_));
   choice_ = wanted;
+  if (wanted.is_everything) {
+    families_.clear();
+    asked_at_.clear();
+  }
   on_change_();
   return {};
 }
 
+void Household::note_family(const NodeId& home) {
+  if (!families_.insert(home).second) {
+    return;
+  }
+  if (!choice_) {
+    logs::warning("dlna.no_folders", no_folders_problem);
+  }
+  // A damaged file shows nothing, and stays for the owner to see. A full disk stops no playing.
+  if (read_choice(file_)) {
+    static_cast<void>(save_household(file_, choice_.value_or(ShownFolders{}), families_));
+  }
+  if (asked_at_.contains(home)) {
+    on_change_();
+  }
+}
+
 bool Household::is_fresh(const NodeId& home) const {
-  const auto known = persons_.find(home);
-  return known != persons_.end() &&
-         http::EventLoop::now() - known->second.asked_at < persons_age_max;
+  const auto known = asked_at_.find(home);
+  return known != asked_at_.end() && http::EventLoop::now() - known->second < persons_age_max;
 }
 
 void Household::check(const NodeId& home, const media::Reply<void>& reply) {
   if (is_fresh(home)) {
     reply({});
-    return;
+  } else {
+    ask(home, reply);
   }
+}
+
+void Household::ask(const NodeId& home, const media::Reply<void>& reply) {
   const auto take = [this, home, reply,
                      asked_at = http::EventLoop::now()](const Result<home::AccessShown>& shown) {
     // A friend's home tells a guest nothing of its persons, and gives only their share.
@@ -143,23 +185,17 @@ void Household::check(const NodeId& home, const media::Reply<void>& reply) {
       reply(shown.error());
       return;
     }
-    const bool has_any = shown && !shown.value().grants.empty();
-    const bool is_first = !persons_.contains(home);
-    const auto before = std::exchange(persons_[home], {has_any, asked_at});
-    if (has_any && !before.has_any && !choice_) {
-      logs::warning("dlna.no_folders", no_folders_problem);
+    if (shown && home::has_family(shown.value().grants)) {
+      note_family(home);
     }
-    if (!is_first && has_any != before.has_any) {
-      on_change_();
-    }
+    asked_at_[home] = asked_at;
     reply({});
   };
   whole_.manage(home, {home::ListGrants{home::GrantKind::person}}, take);
 }
 
 bool Household::has_persons(const NodeId& home) const {
-  const auto known = persons_.find(home);
-  return known == persons_.end() || known->second.has_any;
+  return !asked_at_.contains(home) || families_.contains(home);
 }
 
 ShownFolders Household::shown_of(const NodeId& home) const {
@@ -167,17 +203,14 @@ ShownFolders Household::shown_of(const NodeId& home) const {
 }
 
 void Household::lacks_choice(const std::function<void(bool)>& done) {
-  if (choice_) {
-    done(false);
-    return;
-  }
-  const auto is_family = [this](const NodeId& home, const std::function<void(bool)>& tell) {
+  const auto is_empty = [this](const NodeId& home, const std::function<void(bool)>& tell) {
     const auto judge = [this, home, tell](const Result<void>& checked) {
-      tell(checked && has_persons(home));
+      const auto shown = shown_of(home);
+      tell(checked && !shown.is_everything && shown.some.empty());
     };
     check(home, media::with_deadline<void>(loop_, judge));
   };
-  any_home(whole_, is_family, done);
+  any_home(whole_, is_empty, done);
 }
 
 }  // namespace hearth::dlna

@@ -8,13 +8,17 @@
 #include <functional>
 #include <map>
 #include <optional>
+#include <set>
 
 namespace hearth::dlna {
 
 using ShownFolders = home::GivenFolders<ItemId>;
 
-/// Household knows what decides how much the permanent server shows: which homes have persons, and
-/// the folders that the owner has chosen for it. It must live for as long as the loop runs.
+/// Household knows what decides how much the permanent server shows: which homes have a family, and
+/// the folders that the owner has chosen for it. Removing a person must not show more, so a home
+/// counts as a family's until it has none and the owner chooses everything.
+///
+/// It must live for as long as the loop runs.
 class Household final {
  public:
   /// `whole` has the owner's rights. `on_change` is called when devices must look again.
@@ -26,37 +30,36 @@ class Household final {
   /// Errors: `value_invalid`, `folder_unknown`, and those of writing.
   void choose(const ShownFolders& wanted, const media::Reply<void>& reply);
 
-  /// Asks the home whether it has persons, unless `is_fresh`. It then replies inside the call.
+  /// Asks the home whether it has a family, unless `is_fresh`. It then replies inside the call.
   void check(const NodeId& home, const media::Reply<void>& reply);
+  /// Asks in any case, so that a family is noticed while no device browses.
+  void ask(const NodeId& home, const media::Reply<void>& reply);
   [[nodiscard]] bool is_fresh(const NodeId& home) const;
-  /// As of the last `check`. A home that has never answered may have some.
+  /// As of the last `check`. A home that has never answered may have a family.
   [[nodiscard]] bool has_persons(const NodeId& home) const;
   /// Without a choice, it is everything for a household of one, and nothing for a family.
   [[nodiscard]] ShownFolders shown_of(const NodeId& home) const;
 
-  /// Tells whether a home shows nothing, because it has persons and the owner has not chosen.
+  /// Tells whether a home shows nothing, because the owner has not chosen its folders.
   void lacks_choice(const std::function<void(bool)>& done);
 
  private:
-  struct Persons {
-    bool has_any = false;
-    Instant asked_at = {};
-  };
-
   void find_folder(const ItemId& id, const media::Reply<void>& reply);
   void check_from(std::size_t next, const ShownFolders& wanted, const media::Reply<void>& reply);
   [[nodiscard]] Result<void> save(const ShownFolders& wanted);
+  void note_family(const NodeId& home);
 
   http::EventLoop& loop_;
   media::MediaSource& whole_;
   std::filesystem::path file_;
   std::function<void()> on_change_;
   std::optional<ShownFolders> choice_;
-  std::map<NodeId, Persons> persons_;
+  std::map<NodeId, Instant> asked_at_;  ///< The homes that have answered.
+  std::set<NodeId> families_;
 };
 
 inline constexpr const char* no_folders_problem =
-    "DLNA shows nothing, because the home has persons and you have not chosen its folders: choose "
-    "them in the settings, or run `hearth dlna on` with --folder or --everything";
+    "DLNA shows nothing, because you have not chosen its folders: choose them in the settings, "
+    "or run `hearth dlna on` with --folder or --everything";
 
 }  // namespace hearth::dlna

@@ -43,12 +43,32 @@ HomeWatch::HomeWatch(const Parts& parts) : parts_(parts), batch_(parts.log.last_
     }
     return checks;
   }));
+  parts_.loop.post([this] { look_for_family(); });
   look();
+}
+
+/// The log is read only after a write, so that an idle home leaves its disk alone.
+bool HomeWatch::take_new_grants() {
+  if (const auto batch = parts_.log.last_batch(); std::exchange(batch_, batch) == batch) {
+    return false;
+  }
+  const auto last = parts_.log.last_sequence(home::AccessMachine::stream);
+  return last && std::exchange(grants_, last.value()) != last.value();
+}
+
+void HomeWatch::look_for_family() const {
+  if (parts_.dlna.is_on()) {
+    parts_.dlna.household().ask(parts_.home, [](const Result<void>& /*asked*/) {});
+  }
 }
 
 void HomeWatch::look() {
   timer_ = parts_.loop.after(watch_period, [this] { look(); });
   parts_.activity.review(http::EventLoop::now(), parts_.dlna.is_on());
+  const bool has_new_grants = take_new_grants();
+  if (has_new_grants) {
+    look_for_family();
+  }
   const auto& changed = parts_.observer.changed;
   if (!changed) {
     return;
@@ -57,12 +77,8 @@ void HomeWatch::look() {
   if (const auto plays = parts_.activity.plays(); std::exchange(plays_, plays) != plays) {
     changed(home + "/activity");
   }
-  // The log is read only after a write, so that an idle home leaves its disk alone.
-  if (const auto batch = parts_.log.last_batch(); std::exchange(batch_, batch) != batch) {
-    const auto last = parts_.log.last_sequence(home::AccessMachine::stream);
-    if (last && std::exchange(grants_, last.value()) != last.value()) {
-      changed(home + "/logins");
-    }
+  if (has_new_grants) {
+    changed(home + "/logins");
   }
   look_at_health();
 }

@@ -49,6 +49,8 @@ class HomeWatch final {
  private:
   void look();
   void look_at_health();
+  void look_for_family() const;
+  [[nodiscard]] bool take_new_grants();
 
   Parts parts_;
   std::vector<home::Activity::Play> plays_;

@@ -1,8 +1,9 @@
-"""Once a home has persons, DLNA shows only what the owner shows to the family."""
+"""Once a home has a family, DLNA shows only what the owner shows to the family."""
 
 import http.client
 import json
 import subprocess
+import time
 import unittest
 
 from cluster import PROGRAM, Cluster, padded_film, wait_for
@@ -10,6 +11,8 @@ from harness import Home
 from outputs import upnp
 from outputs.dlna_site import FILES, DlnaTest, open_stream, scanned_server, titles, write_track
 from suite import PATIENCE
+
+PERSONS_AGE_S = 1  # The server asks for the persons again after so long.
 
 
 class FamilyTests:
@@ -59,6 +62,23 @@ class FamilyTests:
         self.assertNotIn("problem", self.hearth("dlna", "on", "--everything"))
         self.assertEqual(self.files(), ["Colours in Motion", "Diary", "Rhyme"])
 
+    def test_the_person_of_its_own_tv_is_no_family(self):
+        self.hearth("person", "add", "Family", "--everything")
+        time.sleep(PERSONS_AGE_S)
+        self.assertNotIn("problem", self.hearth("dlna", "status"))
+        self.assertEqual((len(self.files()), self.listed("Playlists")), (3, ["Mine", "Ours"]))
+
+    def test_removing_the_last_person_shows_no_more_until_the_owner_chooses_everything(self):
+        self.add_child()
+        self.hearth("person", "remove", "Ben")
+        time.sleep(PERSONS_AGE_S)
+        self.assertIn("--everything", self.hearth("dlna", "status")["problem"])
+        self.assertEqual((self.files(), self.listed("Playlists")), ([], []))
+        self.hearth("dlna", "on", "--folder", "Kids")
+        self.assertEqual((self.files(), self.listed("Playlists")), (["Rhyme"], []))
+        self.hearth("dlna", "on", "--everything")
+        self.assertEqual((len(self.files()), self.listed("Playlists")), (3, ["Mine", "Ours"]))
+
     def test_a_family_sees_its_folders_and_playlists_and_nothing_personal(self):
         mine = self.tv.find("Playlists", "Mine").id
         radio = self.hearth("m3u", "Mine")["url"]
@@ -100,6 +120,15 @@ class HomeTest(FamilyTests, DlnaTest):
             status = page.send("PUT", "/api/v1/manage/dlna", {"enabled": True, **wish})[0]
             self.assertIn(status, (400, 404), wish)
         self.assertEqual(self.files(), [])
+
+    def test_a_family_that_no_device_has_met_is_remembered_over_a_restart(self):
+        self.hearth("person", "add", "Ben", "--folder", "Kids")
+        self.home.said("dlna.no_folders")
+        self.hearth("person", "remove", "Ben")
+        self.home.up().settle()
+        self.tv = scanned_server(0)
+        self.assertEqual(self.files(), [])
+        self.assertIn("--everything", self.hearth("dlna", "status")["problem"])
 
     def test_a_narrower_choice_cuts_streams_and_lasts(self):
         stream = self.enterContext(open_stream(self.tv.item("Colours in Motion").url))
