@@ -3,8 +3,11 @@
 #include "actors/library/entries/scan_scope.hpp"
 #include "actors/library/names/text_folding.hpp"
 #include "messages/base/text.hpp"
+#include "messages/base/user_folders.hpp"
 
 #include <algorithm>
+#include <pwd.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 namespace hearth::home {
@@ -16,6 +19,21 @@ bool is_named_like_takeout(std::string_view path) {
   const auto [above, name] = split_path(path);
   return ascii_lower(name).find("google") != std::string::npos || name.starts_with("Takeout") ||
          split_path(above).second.starts_with("Takeout");
+}
+
+/// Whether `folder` is a user's home directory, or lies above ours. An `.ignore` there is meant for
+/// tools such as ripgrep. The home may run as another user than the one who owns the media.
+bool is_user_level(const std::string& folder) {
+  if ((process_variable("HOME") + '/').starts_with(folder + '/')) {
+    return true;
+  }
+  struct stat status {};
+  passwd entry{};
+  passwd* owner = nullptr;
+  std::array<char, 4096> texts{};
+  return ::stat(folder.c_str(), &status) == 0 &&
+         ::getpwuid_r(status.st_uid, &entry, texts.data(), texts.size(), &owner) == 0 &&
+         owner != nullptr && folder == owner->pw_dir;
 }
 
 }  // namespace
@@ -40,10 +58,14 @@ ExclusionText read_exclusion_file(const std::string& root, const std::string& pa
 
 Exclusions Exclusions::above(const std::string& root) {
   Exclusions outer;
+  outer.root_ = root;
   outer.is_takeout_ = is_named_like_takeout(root);
   const auto* jellyfin = exclusion_file_named(".ignore");
   for (std::string_view folder = root; folder.find('/') != std::string_view::npos;) {
     folder = split_path(folder).first;
+    if (is_user_level(std::string(folder))) {
+      break;
+    }
     const auto text =
         read_exclusion_file(std::string(folder) + '/', std::string(jellyfin->name), false);
     if (const auto* content = std::get_if<std::string>(&text)) {
@@ -97,6 +119,9 @@ std::optional<Exclusions> Exclusions::enter(const std::string& path, const Folde
 
 bool Exclusions::add(const ExclusionFile& file, const std::string& name, const Read& read) {
   auto& program = programs_.at(static_cast<std::size_t>(&file - exclusion_files.data()));
+  if (name == ".ignore" && is_user_level(folder_.empty() ? root_ : join_path(root_, folder_))) {
+    return true;
+  }
   const bool is_own = file.reason == own_exclusion;
   // The owner has chosen the media folder, so no marker in it empties the library.
   const bool is_chosen = folder_.empty();

@@ -29,7 +29,7 @@ class Exclusions {
   using Read = std::function<ExclusionText(const std::string& path)>;
 
   /// Those from which the media folder `root` is entered. Jellyfin obeys the nearest `.ignore`
-  /// above a library too.
+  /// above a library too. One in a user's home directory, or above it, does not count.
   [[nodiscard]] static Exclusions above(const std::string& root);
 
   /// Those of the folder `path`, which is the media folder or lies in the folder of these.
@@ -58,6 +58,7 @@ class Exclusions {
   [[nodiscard]] bool add(const ExclusionFile& file, const std::string& name, const Read& read);
   [[nodiscard]] bool matches(std::size_t program, const std::string& path, bool is_folder) const;
 
+  std::string root_;
   std::string folder_;
   std::array<OfProgram, exclusion_files.size()> programs_;  ///< Beside `exclusion_files`.
   ApplePlace apple_;

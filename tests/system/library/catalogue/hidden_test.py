@@ -159,6 +159,16 @@ class ProgramsTest(HiddenSite):
         self.pc.up("--standalone", "--media", chosen).settle()
         self.assertEqual(self.files(chosen), {self.music / path for path in staying})
 
+    def test_an_ignore_file_in_the_users_own_folder_or_above_it_hides_nothing(self) -> None:
+        self.create("ann/Music/Shore/1.flac")
+        own = self.music / "ann"
+        self.pc.environment["HOME"] = str(own)
+        for folder in (self.music, own):
+            put(folder / ".ignore", "*.flac\n")
+        for chosen in (own / "Music", own):
+            self.pc.up("--standalone", "--media", chosen).settle()
+            self.assertEqual(self.files(chosen), {own / "Music/Shore/1.flac"})
+
     def test_navidromes_file_hides_playlists(self) -> None:
         self.create("Shore/1.flac", "Shore/Other/2.flac")
         for name in ("Mix.m3u", "Secret.m3u", "Old/Gone.m3u"):
