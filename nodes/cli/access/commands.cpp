@@ -7,6 +7,8 @@
 
 #include <CLI/Config.hpp>
 #include <CLI/Formatter.hpp>
+#include <algorithm>
+#include <fmt/format.h>
 #include <memory>
 
 namespace hearth::cli {
@@ -37,6 +39,21 @@ std::string add_vpn_url(const ApiClient& api, bool replaces_url, Json& grant) {
   return "Through the VPN: " + printable(vpn_url) + '\n';
 }
 
+/// The words of a name need no quotes, so a flag's second word would silently become part of it.
+Result<void> check_words_adjoin(const CLI::App& command, const std::vector<std::string>& words) {
+  const auto& given = command.parse_order();
+  const auto is_word = [](const CLI::Option* each) { return each->get_positional(); };
+  const auto first = std::ranges::find_if(given, is_word);
+  const auto flag = std::find_if_not(first, given.end(), is_word);
+  if (std::none_of(flag, given.end(), is_word)) {
+    return {};
+  }
+  return Error{ErrorCode::value_invalid,
+               fmt::format("\"{}\" is one word too many after {}: put a value with spaces in "
+                           "quotes, and repeat a flag for each of its values",
+                           words.at(static_cast<std::size_t>(flag - first)), (*flag)->get_name())};
+}
+
 using GrantRequest = Result<Json> (*)(const GrantCall&);
 using GrantText = std::string (*)(const GrantNoun&, const Json&);
 
@@ -51,8 +68,9 @@ class GrantCommands {
   [[nodiscard]] GrantFlags& flags() { return *flags_; }
 
   CLI::App* add(const ApiCommand& command, GrantRequest request, GrantText text) {
-    const auto action = [flags = flags_, noun = noun_, request, text](
+    const auto action = [flags = flags_, noun = noun_, request, text, group = &group_](
                             const ApiClient& api, const LibraryOptions& options) -> Result<void> {
+      HEARTH_TRY(check_words_adjoin(*group->get_subcommands().front(), flags->words));
       if (flags->is_for_vpn && vpn_origin_of(api).empty()) {
         return Error{ErrorCode::not_found,
                      "the home serves no VPN now: connect it, and name its interface as in `hearth "

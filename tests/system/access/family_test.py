@@ -94,6 +94,9 @@ class FamilyTest(TwoSongs):
         self.pc.run("person", "limit", "Bne", code=NOT_FOUND)
         self.pc.run("person", "add", "Cy", "--folder", "Nowhere", code=NOT_FOUND)
         self.pc.run("person", "add", "Cy", "--folder", "Music/Rock/Loud.mp3", code=NOT_FOUND)
+        self.assertIn('"Rock" is one word too many after --folder', self.pc.run(
+            "person", "add", "Cy", "--folder", "Music/Kids", "Rock", code=USAGE))
+        self.pc.run("person", "limit", "--folder", "Music/Kids", "Bne", "Lee", code=NOT_FOUND)
         self.pc.run("login", "invite", "--person", " ", code=USAGE)
         ann = self.phone()
         for body in ({"person": 7}, {"Person": "Ben"}, {"person": "Ben", "more": 1}):
