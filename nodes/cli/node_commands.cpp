@@ -115,7 +115,7 @@ Result<void> status(const NodeFlags& flags) {
   return {};
 }
 
-Result<void> machine_status(const NodeFlags& flags) {
+Result<void> machine_status(const NodeFlags& flags, Invocation& invocation) {
   const auto nodes = find_local_nodes(flags.data);
   if (!nodes) {
     return nodes.error();
@@ -128,6 +128,9 @@ Result<void> machine_status(const NodeFlags& flags) {
     const auto found = node_status(node.data);
     if (!found) {
       return found.error();
+    }
+    if (!found.value().problems.empty()) {
+      invocation.exit_code = static_cast<int>(ExitCode::degraded);
     }
     shown.push_back(flags.json ? to_json(found.value()) : to_line(found.value()));
   }
@@ -149,7 +152,8 @@ void add_status_command(CLI::App& app, Invocation& invocation) {
   auto* command = app.add_subcommand("status", "Say what runs on this machine, and how it is");
   command->add_option("--data", flags->data, "Only the nodes in this data folder");
   command->add_flag("--json", flags->json, "Print JSON");
-  command->callback([flags, &invocation] { report(invocation, machine_status(*flags)); });
+  command->callback(
+      [flags, &invocation] { report(invocation, machine_status(*flags, invocation)); });
 }
 
 void add_node_commands(CLI::App& app, Invocation& invocation) {

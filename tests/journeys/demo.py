@@ -8,7 +8,7 @@ from pathlib import Path
 from built_files import debs
 from debian_root import DebianRoot
 from harness import DEMO_LINK, run_steps
-from machine import Machine, run, step
+from machine import Machine, eventually, run, step
 from parts import run_parts
 
 
@@ -32,7 +32,8 @@ def demo(work):
             printed = user.log.read_text()
             assert "regions  eu, us, ap" in printed, printed
         with step("`hearth status` lists its eight nodes"):
-            assert [node["ready"] for node in user.json("status")["nodes"]] == [True] * 8
+            nodes = eventually(lambda: user.json("status"))["nodes"]  # They connect to each other.
+            assert [node["ready"] for node in nodes] == [True] * 8
         run_steps("demo", login=link)
         with step("It has listened only on the loopback"):
             addresses = {line.split()[4] for line in run("ss", "-Hlntu").splitlines()}

@@ -138,6 +138,29 @@ HealthChecks ConversionHealth::checks() const {
   return {check};
 }
 
+void FolderHealth::follow(const home::LibraryNotice& notice, http::EventLoop& loop,
+                          media::MediaSource& library, const NodeId& home) {
+  const auto take = [this](const Result<home::ScanShown>& scan) {
+    if (scan) {
+      has_missing_ = !scan.value().missing.empty();
+    }
+  };
+  // The end of a scan counts too, because one follows the removal of a missing folder.
+  if (notice.kind != home::LibraryNotice::Kind::changed) {
+    loop.post([&library, home, take] { library.show_scan(home, take); });
+  }
+}
+
+HealthChecks FolderHealth::checks() const {
+  HealthCheck check{"folders"};
+  if (has_missing_) {
+    check.problems.emplace_back(
+        "a media folder is missing: connect its disk, or remove the folder in the settings; "
+        "`hearth doctor` names it");
+  }
+  return {check};
+}
+
 HomeHealth::HomeHealth(std::filesystem::path data, std::function<void()> revoked)
     : data_(std::move(data)), revoked_(std::move(revoked)) {}
 

@@ -3,9 +3,12 @@
 #include "actors/home/home_ports.hpp"
 #include "actors/home/reachability.hpp"
 #include "nodes/common/health/health_monitor.hpp"
+#include "nodes/common/http/event_loop.hpp"
 #include "nodes/home/local/stream_server.hpp"
+#include "nodes/home/media/media_source.hpp"
 #include "nodes/home/media/slow_films.hpp"
 
+#include <atomic>
 #include <filesystem>
 #include <functional>
 #include <map>
@@ -33,6 +36,20 @@ class ConversionHealth final : public HealthSource, public media::SlowFilms {
   [[nodiscard]] home::LocalAnswer marked(home::LocalAnswer given) const;
   [[nodiscard]] HealthChecks checks() const override;
   void publish(Metrics& /*metrics*/) const override {}
+};
+
+/// FolderHealth reports that a media folder, or a drive inside one, is missing.
+class FolderHealth final : public HealthSource {
+ public:
+  /// Asks `library` again if `notice` may change the answer. Any thread. It must outlive `loop`'s
+  /// last task.
+  void follow(const home::LibraryNotice& notice, http::EventLoop& loop, media::MediaSource& library,
+              const NodeId& home);
+  [[nodiscard]] HealthChecks checks() const override;
+  void publish(Metrics& /*metrics*/) const override {}
+
+ private:
+  std::atomic<bool> has_missing_ = false;
 };
 
 /// HomeHealth reports whether anybody can reach a home, and if not, why and what to do. It also
