@@ -10,6 +10,9 @@
 
 namespace hearth::home {
 
+/// A library of at most so many entries makes its lists quickly enough when they are asked for.
+constexpr std::size_t small_library_max = 1000;
+
 LibraryMachine::LibraryMachine(std::string home_name, std::vector<std::string> media_folders,
                                const seal::SecretKey& folder_key, LibraryLimits limits)
     : home_name_(std::move(home_name)),
@@ -71,7 +74,18 @@ std::vector<ItemId> LibraryMachine::take(const ScanInput& input, WallTime now,
          is_disk_full_ ? std::vector<ScanInput>() : std::exchange(put_off_, {})) {
       scan_.take(each, step);
     }
-    scan_.take(input, step);
+    const auto* covered = std::get_if<FolderCovered>(&input);
+    // The owner may have removed either folder meanwhile, which has begun new runs.
+    if (covered != nullptr && catalogue_.is_ours(covered->folder) &&
+        catalogue_.is_ours(covered->place.folder)) {
+      merge_folder(covered->folder, covered->place, catalogue_, step.write);
+      folders_.restore(catalogue_);
+      SetMediaFolders rest{catalogue_.media_folders()};
+      std::erase(rest.folders, covered->folder);
+      scan_.take(rest, step);
+    } else {
+      scan_.take(input, step);
+    }
   });
   is_between_scans_ = !is_half_done && !scan_.is_awaited();
   HEARTH_SLOW_INVARIANT(!is_between_scans_ || store().is_consistent());
@@ -86,8 +100,8 @@ std::vector<ItemId> LibraryMachine::take(const ScanInput& input, WallTime now,
 }
 
 void LibraryMachine::warm(const LibraryCaller& caller) {
-  constexpr std::size_t small_library_max = 1000;
-  if (catalogue_.store().size() <= small_library_max) {
+  // The relinker must learn a person's folders before they change, so `work` always meets them.
+  if (catalogue_.store().size() <= small_library_max && caller.account.is_zero()) {
     return;
   }
   if (const auto known = std::ranges::find(cold_, caller.account, &LibraryCaller::account);
@@ -115,8 +129,9 @@ void LibraryMachine::work(const LibraryEffects& effects) {
   WorkBudget budget;
   has_personal_work_ = !personal_.advance(step, budget);
   if (!has_personal_work_ && !cold_.empty() && personal_.meet(cold_.front(), step, budget) &&
-      index_.warm(personal_.view_for(cold_.front(), catalogue_), budget) &&
-      personal_.warm(step, budget)) {
+      (catalogue_.store().size() <= small_library_max ||
+       (index_.warm(personal_.view_for(cold_.front(), catalogue_), budget) &&
+        personal_.warm(step, budget)))) {
     cold_.erase(cold_.begin());
   }
 }

@@ -116,8 +116,9 @@ void LibraryScan::begin_run(Folder& folder, ScanStep& step) {
     folder.run->first_scan_ms =
         known.empty() ? not_scanned_yet : first_scan_of(scope.folder, step.catalogue.store());
   }
+  auto all = scope.is_whole() ? step.catalogue.media_folders() : std::vector<std::string>();
   step.commands.emplace_back(
-      StartScan{last_run_, std::move(known), std::move(scope), is_requested});
+      StartScan{last_run_, std::move(known), std::move(scope), is_requested, std::move(all)});
 }
 
 void LibraryScan::end_run(Folder& folder) {

@@ -1,6 +1,7 @@
 #pragma once
 // The messages between the library and the scanner: findings come in, and scan commands go out.
 
+#include "actors/library/entries/library_scope.hpp"
 #include "actors/library/entries/scan_scope.hpp"
 #include "messages/base/ids.hpp"
 #include "messages/home/catalogue_events.hpp"
@@ -129,13 +130,20 @@ struct SetMediaFolders {
   std::vector<std::string> folders;
 };
 
+/// The media folder `folder` has turned out to be `place` in another one, which lists its files
+/// too. The scanner says this in place of a run, when a drive answers that did not at the start.
+struct FolderCovered {
+  std::string folder;
+  LibraryPlace place;
+};
+
 /// Says whether the event log's disk is full. While it is, changes are refused and scans wait.
 struct SetDiskFull {
   bool is_full = false;
 };
 
 using ScanInput = std::variant<ScanBatch, ScanFinished, ScanWalked, FolderChanged, FolderStalled,
-                               SetMediaFolders, SetDiskFull>;
+                               FolderCovered, SetMediaFolders, SetDiskFull>;
 
 // ---- commands from the library ----
 
@@ -166,6 +174,7 @@ struct StartScan {
   /// False if a change on disk or a periodic sweep caused the run. It then also skips known
   /// files that are still being written.
   bool is_requested = true;
+  std::vector<std::string> media_folders = {};  ///< All of them, for a run over a whole one.
 };
 
 /// The findings of this run so far are durable: send the next batch.

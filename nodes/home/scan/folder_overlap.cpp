@@ -81,13 +81,8 @@ std::map<std::string, LibraryPlace> covered_among(std::vector<ResolvedFolder> fo
   return covered;
 }
 
-}  // namespace
-
-ScannedFolders without_overlaps(const std::vector<fs::path>& media) {
-  ScannedFolders folders{{media.begin(), media.end()}, {}};
-  if (media.size() < 2) {
-    return folders;
-  }
+/// Leaves out the folders that are missing, or whose disk does not answer in time.
+std::vector<ResolvedFolder> resolve_in_time(const std::vector<std::string>& media) {
   std::vector<std::future<ResolvedFolder>> lookups;
   lookups.reserve(media.size());
   for (const auto& folder : media) {
@@ -103,12 +98,37 @@ ScannedFolders without_overlaps(const std::vector<fs::path>& media) {
     }
   }
   std::erase_if(resolved, [](const ResolvedFolder& each) { return each.real.empty(); });
+  return resolved;
+}
+
+}  // namespace
+
+ScannedFolders without_overlaps(const std::vector<fs::path>& media) {
+  ScannedFolders folders{{media.begin(), media.end()}, {}};
+  if (media.size() < 2) {
+    return folders;
+  }
+  const auto resolved = resolve_in_time(folders.scanned);
   auto covered = start_detached_task([resolved] { return covered_among(resolved); });
   if (covered.wait_for(overlap_timeout) == std::future_status::ready) {
     folders.covered = covered.get();
   }
   std::erase_if(folders.scanned, [&](const auto& name) { return folders.covered.contains(name); });
   return folders;
+}
+
+std::optional<LibraryPlace> place_among(const std::string& folder,
+                                        const std::vector<std::string>& media) {
+  std::error_code missing;
+  const auto real = (fs::canonical(folder, missing) / "").string();
+  if (missing) {
+    return std::nullopt;
+  }
+  // Only a folder on the way to `folder` can cover it, and those have just answered.
+  auto around = resolve_in_time(media);
+  std::erase_if(around, [&](const ResolvedFolder& each) { return !real.starts_with(each.real); });
+  const auto covered = covered_among(std::move(around));
+  return covered.contains(folder) ? covered.at(folder) : LibraryPlace{folder, {}};
 }
 
 }  // namespace hearth::home

@@ -2,6 +2,7 @@
 
 #include "nodes/common/support/monitoring/logging.hpp"
 #include "nodes/home/scan/drive_watcher.hpp"
+#include "nodes/home/scan/folder_overlap.hpp"
 #include "nodes/home/scan/scan_report.hpp"
 #include "nodes/home/scan/scan_run.hpp"
 #include "nodes/home/scan/skip_rules.hpp"
@@ -87,7 +88,28 @@ class FolderScanner {
     }
   }
 
+  /// Whether another media folder lists this one too, which the library is then told. A drive that
+  /// was absent or asleep at the start could not tell.
+  bool report_if_covered(const StartScan& order) {
+    const auto& folder = order.scope.folder;
+    if (order.media_folders.size() < 2 || order.media_folders == apart_from_ ||
+        mailbox_.hung.contains("")) {
+      return false;
+    }
+    const auto place = place_among(folder, order.media_folders);
+    const bool is_covered = place && place->folder != folder;
+    if (is_covered) {
+      send(FolderCovered{folder, *place});
+    } else if (place) {
+      apart_from_ = order.media_folders;
+    }
+    return is_covered;
+  }
+
   void run(const StartScan& order) {
+    if (report_if_covered(order)) {
+      return;
+    }
     if (order.is_requested && !hub_.options.progress_bar) {
       logs::info("scan.started", "looking for media files", {{"run", std::to_string(order.run)}});
     }
@@ -338,6 +360,7 @@ class FolderScanner {
   DriveWatcher drives_;
   AppleLibraries apple_;
   const WalkContext context_;
+  std::vector<std::string> apart_from_;  ///< Media folders of which none covers this one.
   ScanPhase phase_ = ScanPhase::idle;
   ScanProgress progress_;
   Instant sweep_at_ = Instant::max();

@@ -3,12 +3,20 @@
 import json
 import os
 import shutil
+import signal
+import threading
+import time
 import unittest
 
 from access.family_site import make_song
 from cluster import MEDIA, wait_for
+from harness import DEGRADED
 from home.backup_site import HomeTest
+from library.catalogue.disks import CAN_MOUNT, enter_mount_namespace, mount_share
 from suite import POLL_S
+
+ATTRIBUTE_CACHE_S = 1  # Of FUSE.
+WAKING_S = 6
 
 
 class OverlapTest(HomeTest):
@@ -34,6 +42,45 @@ class OverlapTest(HomeTest):
             with self.subTest(folders=folders):
                 self.assertEqual(self.start(*folders), ["Diary", "Rhyme"])
                 self.assertIn(rhyme["id"], [track["id"] for track in self.pc.view("tracks")])
+
+    def test_a_drive_that_comes_late_is_listed_once_and_missed_until_then(self):
+        self.start(self.media, self.kids)
+        rhyme, = (track for track in self.pc.view("tracks") if track["title"] == "Rhyme")
+        self.pc.stop()
+        away = self.media.rename(self.work / "away")
+        self.pc.up().settle()
+        wait_for("the problem", lambda: '"folders":false' in self.pc.admin("/readyz"))
+        status = self.pc.attempt("status", "--data", self.pc.data)
+        self.assertRegex(status.stdout, "(?s)ready, degraded.*a media folder is missing")
+        self.assertEqual(status.returncode, DEGRADED)
+        away.rename(self.media)
+        wait_for("the drive", lambda: '"folders":true' in self.pc.admin("/readyz"))
+        tracks = self.pc.settle().view("tracks")
+        self.assertEqual(sorted(track["title"] for track in tracks), ["Diary", "Rhyme"])
+        self.assertIn(rhyme["id"], [track["id"] for track in tracks])
+
+    @unittest.skipUnless(CAN_MOUNT, "it needs a mount namespace of its own")
+    def test_a_drive_that_sleeps_at_the_start_is_listed_once(self):
+        share = self.work / "Share"
+        daemon = mount_share(self, self.media, share)
+        self.start(share, share / "Kids")
+        self.pc.stop()
+        time.sleep(ATTRIBUTE_CACHE_S)
+        daemon.send_signal(signal.SIGSTOP)
+        threading.Timer(WAKING_S, daemon.send_signal, [signal.SIGCONT]).start()
+        self.assertEqual(self.start(flags=()), ["Diary", "Rhyme"])
+
+    def test_a_late_drive_merges_what_was_listed_twice(self):
+        self.list_twice(("--standalone",))
+        self.pc.call("PUT", f"items/{self.walk('Kids', 'Rhymes', 'Rhyme')}/favourite")
+        self.pc.stop()
+        away = self.media.rename(self.work / "away")
+        self.pc.up().settle()
+        away.rename(self.media)
+        wait_for("the drive", lambda: not self.pc.call("GET", "scan").get("missing"))
+        self.assertEqual(sorted(track["title"] for track in self.pc.settle().view("tracks")),
+                         ["Diary", "Rhyme"])
+        self.assertEqual(self.pc.personal(), {"favourites": ["Rhyme"]})
 
     def test_a_folder_that_the_outer_one_hides_is_served_by_itself(self):
         hidden = self.kids.rename(self.media / ".kids")
@@ -122,4 +169,5 @@ class OverlapTest(HomeTest):
 
 
 if __name__ == "__main__":
+    enter_mount_namespace()
     unittest.main()
