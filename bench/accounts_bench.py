@@ -48,7 +48,8 @@ class Cluster:
         root = self.folder / "root"
         with open(root / "nodes.toml", "a", encoding="utf-8") as nodes:
             nodes.write(entry)
-        run(HEARTH, "cluster", "sign", "nodes.toml", "--root", "root-1.key", cwd=root)
+        run(HEARTH, "cluster", "sign", "nodes.toml", "--root", "root-1.key", "--open-sign-up",
+            cwd=root)
 
     def start(self, name):
         root = self.folder / "root"

@@ -90,7 +90,8 @@ class TwoLans:
             blocks.append(server.hearth("node", "show", *shown))
         (self.root / "nodes.toml").write_text("\n".join(blocks))
         self.directory.hearth("cluster", "sign", "root/nodes.toml", "--root", "root/root-1.key",
-                              "--cluster", "root/cluster.toml", "--out", "root/node_list")
+                              "--cluster", "root/cluster.toml", "--out", "root/node_list",
+                              "--open-sign-up")
         for server, command in commands.items():
             server.start(*command, *self.trust, "--admin", "127.0.0.1:0")
 

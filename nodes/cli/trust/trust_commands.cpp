@@ -47,6 +47,7 @@ struct TrustFlags {
   std::int64_t days = trust::node_list_life.count();
   std::optional<bool> delegates;
   std::string invite_file;
+  bool opens_sign_up = false;
   trust::Decisions decisions;
   bool yes = false;
   bool json = false;
@@ -60,8 +61,8 @@ next:
    signs for the whole cluster: whoever has one decides who is a directory. No node needs them.
 2. On each machine: `hearth node init ROLE --data DIR`, then `hearth node show --data DIR`; gather
    the blocks that it prints in one file, nodes.toml.
-3. `hearth cluster sign nodes.toml --root root-1.key --delegate --invite-file invitation` makes
-   node_list and the households' invitation, and writes the founders into cluster.toml.
+3. `hearth cluster sign nodes.toml --root root-1.key --delegate` makes node_list and the
+   households' invitation, and writes the founders into cluster.toml.
 4. Give both, cluster.toml and node_list, to every machine, in /etc/hearth.
 docs/operating/founding.md tells more.
 )";
@@ -166,14 +167,23 @@ void print_signed(const TrustFlags& flags, const trust::ListSigned& done) {
   if (done.founded) {
     fmt::print("its directories are the founders, written into {}\n", flags.cluster);
   }
+  if (done.founded && !flags.invite_file.empty()) {
+    fmt::print("new accounts need the invitation in {}\n", flags.invite_file);
+  }
 }
 
-/// The cluster's files are in the current folder, or else beside nodes.toml.
+/// The cluster's files are in the current folder, or else beside nodes.toml. The first list
+/// demands an invitation unless the operator opens sign-up, and later ones keep what it has.
 TrustFlags with_default_files(TrustFlags flags) {
   const bool is_beside = flags.cluster.empty() && !is_there(trust::cluster_file);
   const auto folder = is_beside ? fs::path(flags.nodes).parent_path() : fs::path();
   flags.cluster = flags.cluster.empty() ? (folder / trust::cluster_file).string() : flags.cluster;
   flags.out = flags.out.empty() ? (folder / "node_list").string() : flags.out;
+  const auto cluster = load_cluster(flags.cluster);
+  const bool is_first = cluster && cluster.value().founders.empty() && !is_there(flags.out);
+  if (is_first && flags.invite_file.empty() && !flags.opens_sign_up) {
+    flags.invite_file = fs::path(flags.out).replace_filename("invitation").string();
+  }
   return flags;
 }
 
@@ -181,7 +191,7 @@ TrustFlags with_default_files(TrustFlags flags) {
 /// one, and returns its sign-up key. It comes before the list, which must not demand a lost secret.
 Result<std::optional<SigningKey>> write_invite_file(const TrustFlags& flags, const Nodes& nodes) {
   if (flags.invite_file.empty()) {
-    return std::optional<SigningKey>();
+    return flags.opens_sign_up ? std::optional(SigningKey{}) : std::nullopt;
   }
   const auto cluster = load_cluster(flags.cluster);
   auto invitation =
@@ -348,8 +358,14 @@ void add_trust_commands(CLI::App& cluster, Invocation& invocation) {
       "--delegate,!--no-delegate",
       [flags = order](std::int64_t count) { flags->delegates = count > 0; },
       "Let the directories renew the list by themselves [as in the list before]");
-  sign_command->add_option("--invite-file", order->invite_file,
-                           "New accounts need the invitation in this file, made if it is missing");
+  auto* invite_file = sign_command->add_option(
+      "--invite-file", order->invite_file,
+      "New accounts need the invitation in this file, made if it is missing [for the first list: "
+      "invitation, beside it]");
+  sign_command
+      ->add_flag("--open-sign-up", order->opens_sign_up,
+                 "Let anybody create an account, without an invitation [as in the list before]")
+      ->excludes(invite_file);
   sign_command->add_option("--days", order->days, "How long it shall be good [30]")
       ->check(CLI::Range(std::int64_t{1}, std::int64_t{node_list_life_max.count()}));
 

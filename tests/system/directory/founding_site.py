@@ -143,9 +143,10 @@ class FoundedCluster:
 
     def sign(self, blocks, root="root-1.key", code=OK):
         (self.root / "nodes.toml").write_text("\n".join(blocks))
+        flags = [] if (self.root / "node_list").exists() else ["--open-sign-up"]
         return self.run("cluster", "sign", self.root / "nodes.toml", "--root", self.root / root,
                         "--cluster", self.root / "cluster.toml", "--out", self.root / "node_list",
-                        code=code)
+                        *flags, code=code)
 
     def ask(self, *arguments, code=OK):
         return json.loads(self.run(*arguments, "--json", code=code).stdout)

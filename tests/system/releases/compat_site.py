@@ -164,9 +164,11 @@ class VersionedSite:
 
     def sign(self):
         """Gives the servers a newer node list. The households keep their copy of the first."""
+        # Up to 0.10, sign-up was open without this flag.
+        knows_flag = b"--open-sign-up" in self.run("directory", "cluster", "sign", "--help")
         self.run("directory", "cluster", "sign", "operator/nodes.toml", "--root",
                  "operator/root-1.key", "--cluster", "operator/cluster.toml",
-                 "--out", "operator/node_list")
+                 "--out", "operator/node_list", *["--open-sign-up"] * knows_flag)
 
     def found(self):
         self.run("directory", "cluster", "init", "compat", "--out", "operator")

@@ -8,7 +8,7 @@ import socket
 from concurrent.futures import ThreadPoolExecutor
 
 from cluster import ALBUM, wait_for
-from harness import CONFLICT, OK, USAGE
+from harness import AUTH, CONFLICT, OK, USAGE
 from servers.host import HostSite
 from servers.namespaces import mount_tmpfs, needs_namespaces, run_in_namespaces
 
@@ -151,6 +151,41 @@ class ScriptTest(TwoServers):
         self.assertIn("127.0.0.2", self.first.run("cluster", "nodes"))
         left = self.first.operate("cluster", "retire", SECOND, "--yes", "--json")
         self.assertEqual(json.loads(left)["servers"], [FIRST])
+
+
+class SignUpTest(HostSite):
+    def setUp(self):
+        self.operator = self.machine("operator")
+        self.root = self.operator.folder
+        self.files = ("--cluster", self.root / "cluster.toml",
+                      "--node-list", self.root / "node_list")
+        self.operator.run("cluster", "init", "by-hand", "--out", self.root, "--groups", "1")
+        self.operator.operate("node", "init", "directory")
+        (self.root / "nodes.toml").write_text(self.operator.operate(
+            "node", "show", "--region", "eu", "--control-address", FIRST))
+
+    def sign(self, *flags, code=OK):
+        return self.operator.run("cluster", "sign", "nodes.toml", "--root", "root-1.key", *flags,
+                                 code=code)
+
+    def renew_and_start(self):
+        self.sign()
+        self.operator.start("directory", *self.files, "--listen", FIRST, "--admin", "127.0.0.1:0",
+                            until="node.ready")
+
+    def test_the_first_list_and_its_renewal_demand_an_invitation(self):
+        said = self.sign()
+        self.renew_and_start()
+        self.assertIn("invitation", self.machine("stranger").sign_up(*self.files, code=AUTH))
+        self.assertIn("new accounts need the invitation in invitation", said)
+        self.machine("ann").sign_up("--join", (self.root / "invitation").read_text().strip())
+
+    def test_sign_up_is_opened_by_a_flag_and_stays_open_at_a_renewal(self):
+        self.sign("--open-sign-up", "--invite-file", "invitation", code=USAGE)
+        self.sign("--open-sign-up")
+        self.renew_and_start()
+        self.machine("stranger").sign_up(*self.files)
+        self.assertFalse((self.root / "invitation").exists())
 
 
 class RefusedStartTest(TwoServers):

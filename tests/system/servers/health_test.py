@@ -154,7 +154,7 @@ class OperatorTest(SiteCase):
         root = self.site.root
         (root / "nodes.toml").write_text("\n".join(blocks.values()))
         self.operator.run("cluster", "sign", root / "nodes.toml", "--root", root / "root-1.key",
-                          *flags)
+                          "--open-sign-up", *flags)
         for node in blocks:
             node.take_files()
 

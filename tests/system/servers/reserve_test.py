@@ -36,7 +36,7 @@ class ReserveTest(HostSite):
             blocks.append(node.operate("node", "show", "--region", "eu", "--control-address",
                                        control, *["--data-address", data] * relays))
         (self.operator.folder / "nodes.toml").write_text("\n".join(blocks))
-        self.operator.run("cluster", "sign", "nodes.toml", "--root", "root-1.key")
+        self.operator.run("cluster", "sign", "nodes.toml", "--root", "root-1.key", "--open-sign-up")
         edge = self.node("edge", "edge", "--listen", f"127.0.0.1:{free_port()}")
         identity = edge.show("node", "init", "edge")["id"]
         node.operate("cluster", "permit-edge", identity, "--domain", "homes.example.net", "--out",
