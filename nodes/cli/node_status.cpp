@@ -40,6 +40,9 @@ const char* state_word(const NodeStatus& status) {
   if (!status.running) {
     return "stopped";
   }
+  if (status.ready && status.relay && status.relay->draining) {
+    return "drained";
+  }
   if (status.ready) {
     return status.problems.empty() ? "ready" : "ready, degraded";
   }
@@ -79,6 +82,11 @@ Result<NodeStatus> folder_status(const std::filesystem::path& data) {
     if (const auto shown = ask_super_peer(absolute.value(), {})) {
       status.relay = shown.value();
     }
+  }
+  if (status.relay && status.relay->draining) {
+    status.problems.push_back({"drained",
+                               "the super-peer is drained, so it takes no homes: run `hearth node "
+                               "undrain` when the maintenance is over"});
   }
   return status;
 }

@@ -127,6 +127,15 @@ class ScriptTest(TwoServers):
         self.first.operate("node", "drain", "--yes")
         self.assertTrue(self.is_drained(self.first))
 
+    def test_the_status_of_a_drained_server_is_not_ready(self):
+        self.found()
+        self.first.operate("node", "drain", "--yes")
+        shown = self.first.attempt("status", "--data", self.first.data).stdout
+        self.assertRegex(shown, r"(?m)^(server|super-peer) +drained .*\n.*`hearth node undrain`")
+        self.assertFalse(self.first.status()["healthy"])
+        self.first.operate("node", "undrain")
+        self.assertNotIn("drain", self.first.attempt("status", "--data", self.first.data).stdout)
+
     def test_draining_all_servers_at_once_leaves_one(self):
         self.found("--store", self.store)
         self.add_second(self.store)
