@@ -159,7 +159,7 @@ struct RecordWriter {
 
   Written operator()(const ForgetHistory& command) const {
     for (const auto& entry : items.view().personal().history().entries()) {
-      if (is_for_device(items, entry) &&
+      if (is_for_device(items, entry) && !is_clearing_before(change, entry.step) &&
           (command.is_all || std::ranges::count(command.changes, entry.step.id) != 0)) {
         record.forgotten.push_back(entry.step.id);
       }

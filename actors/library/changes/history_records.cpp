@@ -126,8 +126,8 @@ struct EntryWriter {
       return of_queue(queue);
     }
     // If the playing album or playlist has no history entry left, a change of song adds one.
-    const auto is_its_entry = [&queue](const HistoryEntry& entry) {
-      return entry.step.kind == HistoryKind::queue && entry.step.list == queue.list;
+    const auto is_its_entry = [&](const HistoryEntry& entry) {
+      return starts_queue(entry) && entry.step.list == queue.list && !is_cleared(items, entry);
     };
     const bool returns = !queue.list.is_zero() && queue.index != data.queue().index &&
                          std::ranges::none_of(data.history().entries(), is_its_entry);

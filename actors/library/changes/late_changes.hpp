@@ -6,29 +6,52 @@
 #include "messages/home/personal_commands.hpp"
 #include "messages/home/personal_events.hpp"
 
+#include <string_view>
+
 namespace hearth::home {
 
 /// ChangeOrder resolves one change against the account's earlier ones: the last writer wins.
 class ChangeOrder {
  public:
-  /// If `wanted` changes the play queue or an item's marks (favourite, rating or play state), this
-  /// backdates `event` to when the device made the change. The arguments must outlive this object.
+  /// Backdates `event` to when the device made the change. The arguments must outlive this object.
   ChangeOrder(const PersonalChange& wanted, PersonalChanged& event, const LibraryItems& items);
 
-  /// Returns false if a newer change from another device supersedes this one. Commands on many
-  /// files, such as `SetWatched`, always pass, and the caller must check each file with `claim`.
-  [[nodiscard]] bool admit();
+  /// Removes from `change`, a copy of `wanted`, the fields that another device has set since, and
+  /// returns false if nothing is left. Fails with `item_changed` if it would delete a playlist, or
+  /// replace its entries, that another device has edited since. Commands on many files, such as
+  /// `SetWatched`, always pass, and the caller must check each file with `claim`.
+  [[nodiscard]] Result<bool> admit(PersonalChange& change);
   /// Records in the event when `aspect` of `item`, such as its rating, changed. Returns false
   /// instead if the change states when it was made, and another device has changed `aspect` since.
   bool claim(MarkAspect aspect, const ItemId& item);
 
  private:
+  [[nodiscard]] const ChangeStamp* later_stamp(MarkAspect aspect, const ItemId& subject) const;
+  [[nodiscard]] bool claim_field(const ItemId& owner, std::string_view field);
   [[nodiscard]] bool admit_play(const ItemId& item);
+  [[nodiscard]] Result<bool> admit_to_playlist(PersonalChange& change);
+  [[nodiscard]] bool admit_languages(Languages& languages);
 
   const PersonalChange& wanted_;
   PersonalChanged& event_;
   const LibraryItems& items_;
 };
+
+/// Whether `change`, a `ForgetHistory`, is a late "Clear history" that was made before `step`.
+[[nodiscard]] inline bool is_clearing_before(const PersonalChange& change,
+                                             const HistoryStep& step) {
+  return change.made_at_ms > 0 && change.made_at_ms < step.at_ms &&
+         change.as<ForgetHistory>()->is_all;
+}
+
+/// A queue that a later one has overruled was played all the same. If `change` saves one that the
+/// history lacks, this makes `event` add only its history entry, and returns true.
+[[nodiscard]] bool note_overruled_queue(const PersonalChange& change, PersonalChanged& event,
+                                        const LibraryItems& items);
+
+/// Records that `playlist` was edited, so that a deletion which was made earlier is refused.
+[[nodiscard]] ChangeStamp playlist_stamp(const ItemId& playlist, const ChangeId& id,
+                                         std::int64_t at_ms);
 
 /// Lets `PersonalData::has_applied` recognise a retry long after it has left the recent changes.
 [[nodiscard]] inline ChangeStamp applied_stamp(const ChangeId& id, std::int64_t at_ms) {

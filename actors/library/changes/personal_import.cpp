@@ -101,7 +101,22 @@ std::optional<PersonalChanged> lacking_entries(const ImportPlaylist& wanted,
       origin_of(part.view, *playlist) == origin) {
     command.origin = origin;  // Flags the append as part of the import, not as the user's edit.
   }
-  return part.record_of(std::move(command), part.now_ms);
+  auto event = part.record_of(std::move(command), part.now_ms);
+  event.stamps = {playlist_stamp(playlist->id, part.change_id, part.now_ms)};
+  return event;
+}
+
+/// If the import adds entries to a playlist that exists, returns the reply item that names it.
+std::optional<Item> extended_playlist(const ImportPlaylist& wanted, const ImportedPart& part) {
+  const auto event = lacking_entries(wanted, part);
+  if (!event || !event->is<AppendEntries>()) {
+    return std::nullopt;
+  }
+  Item answer;
+  answer.id = playlist_of(*event);
+  answer.title = part.view.personal().playlists().at(answer.id).name;
+  answer.collection = Collection::view;  // Earlier gateways count any other item as missing.
+  return answer;
 }
 
 /// Builds the record for one chunk of an imported queue. Nullopt if the stored queue is to stay.
@@ -390,6 +405,10 @@ Result<ItemsPage> PersonalLibrary::take_import(const PersonalChange& wanted,
       playlist != nullptr ? file_instead(*playlist, imported.ids, items) : std::nullopt;
   if (file) {
     imported.unmatched.items = {*file};
+  } else if (playlist != nullptr && playlist->is_preview) {
+    if (const auto extended = extended_playlist(*playlist, {imported.ids, caller, items, {}})) {
+      imported.unmatched.items.push_back(*extended);
+    }
   }
   const bool completes_copy = file && !file->title.empty() && playlist->offset != 0;
   if (wanted.is_preview() || view.personal().has_applied(wanted.id) || (file && !completes_copy)) {

@@ -74,11 +74,13 @@ Result<std::optional<RecordDecision>> decide_first_record(const PersonalChange& 
   HEARTH_TRY(files);
   PersonalChanged event{caller.account, caller.now.time_since_epoch().count()};
   ChangeOrder order(wanted, event, items);
-  if (is_sent_into_begun_work(wanted, items) || !order.admit()) {
-    return std::optional<RecordDecision>();
-  }
   auto change = wanted;
   change.set_entries(std::move(files.value()));
+  HEARTH_TRY_VALUE(is_admitted, order.admit(change));
+  if (const bool yields = is_sent_into_begun_work(wanted, items); yields || !is_admitted) {
+    const bool is_noted = !yields && note_overruled_queue(change, event, items);
+    return is_noted ? std::optional(RecordDecision{std::move(event), {}}) : std::nullopt;
+  }
   auto unhiding = unhiding_by(change, items);
   HEARTH_TRY(complete_record(std::move(change), event, order, bool(caller.family), items));
   return std::optional(RecordDecision{std::move(event), std::move(unhiding)});

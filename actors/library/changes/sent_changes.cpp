@@ -122,6 +122,7 @@ std::map<AccountId, PersonalChange> forgetting_at_tvs(
     ForgetHistory sent;
     for (const auto& entry : data.history().entries()) {
       if (entry.step.id == sent_change_id(entry.step.id, caller.account) &&
+          !is_clearing_before(wanted, entry.step) &&
           (command->is_all || forgotten_items.contains(entry.step.item))) {
         sent.changes.push_back(entry.step.id);
       }

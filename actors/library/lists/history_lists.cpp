@@ -5,6 +5,7 @@
 #include "actors/library/lists/marked_lists.hpp"
 #include "actors/library/lists/music_filter.hpp"
 #include "actors/library/lists/series_progress.hpp"
+#include "actors/library/marks/cleared_plays.hpp"
 #include "messages/base/limits.hpp"
 #include "messages/home/views.hpp"
 
@@ -107,7 +108,7 @@ Uses started_music(const LibraryItems& items, const Refs& begun) {
     }
   };
   for (const auto& entry : data.history().entries()) {
-    if (entry.step.kind == HistoryKind::queue && is_for_device(items, entry)) {
+    if (starts_queue(entry) && is_for_device(items, entry) && !is_cleared(items, entry)) {
       const bool goes_on = items.view().tv().is_zero() && entry.step.list == data.queue().list;
       use(entry.step.list, goes_on ? data.queue().changed_at_ms : entry.step.at_ms);
     }
@@ -152,11 +153,21 @@ bool is_for_device(const LibraryItems& items, const HistoryEntry& entry) {
   return items.view().tv().is_zero() || entry.tv == items.view().tv();
 }
 
+bool starts_queue(const HistoryEntry& entry) {
+  return entry.step.kind == HistoryKind::queue ||
+         (entry.step.kind == HistoryKind::start && entry.marks.empty());
+}
+
+bool is_cleared(const LibraryItems& items, const HistoryEntry& entry) {
+  return entry.step.at_ms < history_cleared_at(items.view().personal());
+}
+
 std::optional<HistoryStep> shown_step(const LibraryItems& items, const HistoryEntry& entry) {
   if (!is_for_device(items, entry)) {
     return std::nullopt;
   }
   auto step = entry.step;
+  step.kind = starts_queue(entry) ? HistoryKind::queue : step.kind;
   for (auto* id : {&step.item, &step.list, &step.file}) {
     *id = id_for_caller(items, *id);
   }
@@ -181,7 +192,7 @@ Result<ItemsPage> history_page(const LibraryItems& items, const BrowseItems& que
   std::size_t bytes = 0;
   std::size_t seen = 0;
   for (auto entry = entries.rbegin(); entry != entries.rend(); ++entry) {
-    const auto step = shown_step(items, *entry);
+    const auto step = is_cleared(items, *entry) ? std::nullopt : shown_step(items, *entry);
     if (!step || (!only.is_zero() && step->item != id_for_caller(items, only)) ||
         seen++ < to_skip) {
       continue;

@@ -14,6 +14,12 @@ namespace hearth::home {
 
 /// Whether the caller's device may show `entry`. A TV shows only the entries that it made itself.
 [[nodiscard]] bool is_for_device(const LibraryItems& items, const HistoryEntry& entry);
+/// Whether `entry` tells that a queue was started. If a later queue had overruled that one, it has
+/// overwritten nothing, and is stored as a `start` without marks.
+[[nodiscard]] bool starts_queue(const HistoryEntry& entry);
+/// Whether `entry` was made before the history was cleared, and has arrived afterwards. It is not
+/// listed, but is kept, because an undo may follow it from the same outbox.
+[[nodiscard]] bool is_cleared(const LibraryItems& items, const HistoryEntry& entry);
 /// Returns a history entry as the caller may see it: the ids of an inaccessible source list or file
 /// are zeroed. Returns nothing if its item is inaccessible, or on a TV that did not make `entry`.
 [[nodiscard]] std::optional<HistoryStep> shown_step(const LibraryItems& items,

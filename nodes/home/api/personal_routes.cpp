@@ -325,10 +325,11 @@ Result<void> record_tracks(const ApiContext& context, const http::ExchangePtr& e
       [exchange, urls = urls_for(context, request, home)](const Result<home::ItemsPage>& page) {
         exchange->respond(change_response(page, false, urls));
       };
-  const auto record = [&library = context.library, home, body, id = queried.id,
+  const auto record = [&library = context.library, home, body, queried,
                        answer](const Result<home::Item>& shown) {
     if (const auto languages = read_tracks(shown, body)) {
-      library.record(home, {home::SetLanguages{languages.value()}, id}, answer);
+      library.record(home, {home::SetLanguages{languages.value()}, queried.id, queried.made_at_ms},
+                     answer);
     } else {
       answer(languages.error());
     }

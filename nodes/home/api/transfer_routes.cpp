@@ -321,6 +321,11 @@ class Transfer final : public std::enable_shared_from_this<Transfer> {
 
   void report(const Item& unmatched, const home::PersonalChange& answered) {
     if (unmatched.collection == home::Collection::view) {
+      if (answered.is<home::ImportPlaylist>()) {
+        notes_.insert(fmt::format(
+            R"(The playlist "{}" exists already, and would get the entries that it lacks.)",
+            unmatched.title));
+      }
       return;
     }
     if (unmatched.collection == home::Collection::playlist_file &&

@@ -1,15 +1,20 @@
 """The home keeps a short history for each person, from which any jump or tick can be undone."""
 
 import itertools
+import os
+import random
 import re
 import unittest
 from typing import Any
 
 from library.personal.works_site import WorksSite
+from suite import sweep
 from web.page_music_library import song
 
 Json = dict[str, Any]
 HOUR = 3_600_000
+FIRST_SEED = int(os.environ.get("HEARTH_SEED", "1"))
+SEEDS = range(FIRST_SEED, FIRST_SEED + int(os.environ.get("HEARTH_ROUNDS", sweep(20, 200))))
 
 
 class HistorySite(WorksSite):
@@ -280,6 +285,91 @@ class ForgettingTest(HistorySite):
         own = self.change("Salt", "PUT watched")
         ben("history/remove", {"changes": [own]})
         self.assertEqual(self.story(), [("watched", "Salt")])
+
+
+class LateChangeTest(HistorySite):
+    def late(self, device: str, age_ms: int, request: str, body: Json | None = None,
+             status: int = 200) -> None:
+        """`device` is one hexadecimal digit, and `request` a method and a path."""
+        method, path = request.split()
+        query = f"changeId={device * 16}{next(self.numbers):016x}&ageMs={age_ms}"
+        self.pc.call(method, f"{path}{'&' if '?' in path else '?'}{query}", body, status)
+
+    def start(self, device: str, age_ms: int, album: str, title: str) -> None:
+        self.late(device, age_ms, f"PUT queue?list={self.ids[album]}", {"items": [self.ids[title]]})
+
+    def test_a_late_clearing_removes_only_what_is_older(self) -> None:
+        self.change("Episode 1", "POST plays", age_ms=3 * HOUR)
+        self.queue("Anchor", query=f"list={self.ids['Shore']}")
+        self.change("Anchor", "POST plays")
+        self.late("a", HOUR, "DELETE history", status=204)
+        self.late("b", 2 * HOUR, f"PUT items/{self.ids['Salt']}/watched")
+        self.assertEqual((self.story(), self.titles("history")),
+                         ([("queue", "Anchor")], ["Anchor"]))
+
+    def test_overruled_queues_reach_the_history_once_and_leave_the_queue_alone(self) -> None:
+        self.queue("Part 1")
+        self.start("a", 3 * HOUR, "Shore", "Anchor")
+        self.start("a", 2 * HOUR, "Meadow", "Daisy")
+        self.start("a", HOUR, "Meadow", "Daisy")
+        self.pc.up("--standalone", "--media", self.music).settle()
+        self.assertEqual(self.story(), [("queue", each) for each in ("Daisy", "Anchor", "Part 1")])
+        self.assertEqual(self.titles("continue"), ["Meadow", "Shore"])
+        self.undo(self.history()[0])
+        self.assertEqual(self.titles("queue"), ["Part 1"])
+
+    def test_late_languages_give_way(self) -> None:
+        self.pc.call("PUT", "languages", {"sound": "de"})
+        self.late("a", HOUR, "PUT languages", {"sound": "fr"})
+        self.assertEqual(self.pc.call("PUT", f"items/{self.ids['Salt']}/tracks", {})
+                         ["languages"]["sound"], "de")
+
+    def test_drawn_edits_of_a_playlist_undo_no_later_ones(self) -> None:
+        for seed in SEEDS:
+            with self.subTest(seed=seed):
+                self.edit_on_three_devices(random.Random(seed))
+
+    def edit_on_three_devices(self, chance: random.Random) -> None:
+        """Each device sends its own changes in order, but the devices take turns at random."""
+        playlist = self.playlist()
+        path = f"playlists/{playlist}"
+        devices = chance.choices("abc", k=8)
+        ages = {one: [(9 - at) * HOUR for at, each in enumerate(devices) if each == one]
+                for one in "abc"}
+        chance.shuffle(devices)
+        expected: Json = {"name": "List", "comment": None, "shared": False, "items": []}
+        newest: dict[str, int] = {}  # The least age of an edit of each field, and of any.
+        for device in devices:
+            age = ages[device].pop(0)
+            field = chance.choice([*expected, *expected, "replace", "delete"])
+            stamped = {"replace": "items", "delete": "any"}.get(field, field)
+            is_latest = age < newest.get(stamped, 99 * HOUR)
+            title = chance.choice(["Anchor", "Daisy"])
+            entries = {"items": [self.ids[title]]}
+            if field == "delete":
+                self.late(device, age, f"DELETE {path}", status=204 if is_latest else 409)
+                if is_latest:
+                    self.pc.call("GET", f"items/{playlist}", status=404)
+                    return
+            elif field == "replace":
+                self.late(device, age, f"PUT {path}/items", entries, 200 if is_latest else 409)
+                expected["items"] = [title] if is_latest else expected["items"]
+            elif field == "items":
+                self.late(device, age, f"POST {path}/items", entries)
+                expected["items"].append(title)
+            else:
+                value = chance.random() < 0.5 if field == "shared" else f"{device} {age}"
+                self.late(device, age, f"PATCH {path}", {field: value})
+                if is_latest or value is False:  # The end of sharing is never too late.
+                    expected[field] = value
+            if is_latest:
+                newest |= {stamped: age, "any": min(age, newest.get("any", age))}
+            now = self.pc.call("GET", f"items/{playlist}")
+            self.assertEqual({"name": now["title"], "comment": now.get("comment"),
+                              "shared": now.get("shared", False),
+                              "items": [each["title"] for each in self.children(playlist)]},
+                             expected)
+        self.pc.call("DELETE", path, status=204)  # A change without an age always applies.
 
 
 class ContinueTest(HistorySite):
