@@ -201,6 +201,24 @@ test("a waiting edit that the home will refuse does not hide another device's", 
   await says(page, "A change to “Bridge” could not be saved.");
 });
 
+test("a late rename gives way, and a late Delete of an edited playlist is refused", async () => {
+  const playlist = await api<Item>("playlists", "POST", { name: "Ferry" });
+  await whileChangesWait(async () => {
+    await show(playlist);
+    await choose("Ferry", "Rename");
+    await page.getByLabel("Name", { exact: true }).fill("Barge");
+    await confirm(page, "Rename");
+    await choose("Barge", "Delete");
+    await confirm(page, "Delete");
+    await says(page, "“Barge” is deleted.");
+    const clearlyLaterMs = 1000; // An age is only as exact as its request is fast.
+    await page.waitForTimeout(clearlyLaterMs);
+    await api(`playlists/${playlist.id}`, "PATCH", { name: "Yacht" });
+  });
+  await says(page, "“Barge” was not deleted, because it has been changed on another device.");
+  assert.equal((await api<Item>(`items/${playlist.id}`)).title, "Yacht");
+});
+
 test("the history follows another device", async () => {
   await go(page, "#/history");
   await says(page, "Rain Season");
@@ -299,6 +317,16 @@ test("a namesake who has returned meanwhile is not erased", async () => {
   await button(page, "No, erase them").click();
   await says(page, "There is a person of this name already");
   assert.equal((await api<Persons>("persons")).persons.length, 1);
+});
+
+test("saving the folders of a person who was removed meanwhile does not add them", async () => {
+  const { id } = await api<Person>("persons", "POST", { name: "Tom", everything: true });
+  await page.reload();
+  await button(page, "Choose the folders of Tom").click();
+  await api(`persons/${id}`, "DELETE");
+  await confirm(page, "Save");
+  await says(page, "Tom has been removed meanwhile.");
+  assert.ok((await api<Persons>("persons")).persons.every(({ name }) => name !== "Tom"));
 });
 
 test("the search of what is kept finds what the home finds", async () => {

@@ -2,13 +2,16 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { choose, keep, lists } from "./away_phone";
+import type { HistoryEntry } from "../src/api/types";
+import { choose, keep, lists, stored } from "./away_phone";
 import { button, go, heading, plays, says, site, until } from "./browser";
 import {
   api,
+  hasSentAll,
   hears,
   keepWhole,
   named,
+  play,
   reload,
   setLine,
   signedInPhone,
@@ -86,6 +89,60 @@ test("the subtitles that were chosen offline outlast a reload", async () => {
   await page.locator("video track").waitFor({ state: "attached" });
   await go(page, "#/kept");
   await switchLine(phone, "open");
+});
+
+test("offline, the best rated song is first", async () => {
+  for (const [at, id] of items.entries())
+    await api(`items/${id}/rating`, "PUT", { rating: at + 1 });
+  await go(page, "#/rated");
+  await showsTitles("Portal,Ebb,Day");
+  await switchLine(phone, "flight");
+  await reload(page);
+  await showsTitles("Portal,Ebb,Day");
+  await switchLine(phone, "open");
+});
+
+test("a kept book goes on offline at the place that another device has reached", async () => {
+  const [book, leg1, leg2] = [await named("Voyage"), await named("Leg1"), await named("Leg2")];
+  await api(`items/${leg1.id}/position`, "PUT", { positionMs: 100_000 });
+  await keepWhole(page, book);
+  await api(`items/${leg2.id}/position`, "PUT", { positionMs: 600_000 });
+  await go(page, "#/");
+  await main.locator(".continue").getByText("5 min left").waitFor();
+  await switchLine(phone, "flight");
+  await play(page, book, "Leg2");
+  await plays(page, 590);
+  await tap(page, "Pause");
+  await switchLine(phone, "open");
+  await hasSentAll(page);
+});
+
+test("albums that were played offline reach the history, after another device's", async () => {
+  const [tides, tunnel, flow] = [await named("Tides"), await named("Tunnel"), await named("Flow")];
+  await api("history", "DELETE");
+  await switchLine(phone, "flight");
+  await play(page, tides, "Ebb");
+  const untilSavedMs = 600; // A queue is saved half a second after its last change.
+  await page.waitForTimeout(untilSavedMs);
+  await play(page, tunnel, "Portal");
+  await tap(page, "Pause");
+  await until(
+    "the first album waits",
+    async () => !!(await stored(page))?.outbox.some(({ path }) => path.includes(tides.id)),
+  );
+  const untilLateMs = 2100; // A save that is younger than two seconds has no age.
+  await page.waitForTimeout(untilLateMs);
+  await api("queue", "PUT", { items: [flow.id] });
+  await switchLine(phone, "open");
+  await until("the history has all three", async () => {
+    const { entries } = await api<{ entries: HistoryEntry[] }>("history");
+    const titles = entries.map(({ item }) => item.title);
+    return ["Ebb", "Flow", "Portal"].every((title) => titles.includes(title));
+  });
+  assert.deepEqual(
+    (await view("queue")).map(({ title }) => title),
+    ["Flow"],
+  );
 });
 
 test("a visible tab takes over from a suspended one, and a tap gets the screen's lock", async () => {

@@ -78,6 +78,7 @@ class KeptPageTest(ProxiedHomeTest):
                  "-metadata:s:a:0 language=eng -metadata:s:a:1 language=fra")
         (self.media / "Series/Shore/Shore S01E02.de.srt").write_text(
             "1\n00:00:00,000 --> 00:00:29,000\nUfer\n")
+        make_books(self.media)
         self.run_in_browser("kept_lists")
 
     def test_two_phones_follow_the_model(self):

@@ -113,6 +113,8 @@ function PersonDialog({ person, onSaved }: { person?: Person; onSaved: (saved: P
       throw new Error(t("Choose at least one folder, or the whole library."));
     if (!person && !(await isMeantAsNew(name))) return;
     const now = person && (await fetchPersons()).find(({ id }) => id === person.id);
+    // The home would add a person whom it does not know.
+    if (person && !now) throw new Error(t("{name} has been removed meanwhile.", { name }));
     const chosen = { everything, folders };
     const sight = now ? changedSight(person, chosen, now) : chosen;
     const saved = await addingPerson(name, (word) =>

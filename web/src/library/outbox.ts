@@ -1,5 +1,5 @@
 // Changes of personal data wait here until the home has them. They are sent in order, each with an
-// id, so that it takes effect once. A mark also has its age, so that the later of two changes wins.
+// id, so that it takes effect once, and with its age, so that the home undoes no later change.
 
 import { computed, effect } from "@preact/signals";
 import type { Item } from "../api/types";
@@ -13,7 +13,14 @@ import { isConfirmed, unlessOffline } from "../requests/offline";
 import { pauseUntilNews } from "../requests/silence";
 import { complain } from "../state/notices";
 import { homes, revision } from "../state/session";
-import { isClosed, reconnections, shareChanges, withStore, type Change } from "../store/database";
+import {
+  isClosed,
+  reconnections,
+  shareChanges,
+  withStore,
+  type Change,
+  type Moment,
+} from "../store/database";
 import { keeps, keptItems } from "../store/keeps";
 import { t } from "../words/words";
 
@@ -111,7 +118,7 @@ const mayReturn = (change: Change, { code }: ApiError) =>
 /** Returns the reason why the change must wait, if it must. */
 async function deliver(change: Change, isLate: boolean): Promise<ApiError | undefined> {
   const { id, home, method, path, body, title } = change;
-  const query = { changeId: id, ageMs: isLate && isMark(change) ? ageOf(change) : undefined };
+  const query = { changeId: id, ageMs: isLate ? ageOf(change) : undefined };
   const url = withQuery(`${homePath(home)}/${path}`, query);
   const error = await send<Item | undefined>(method, url, body).then(
     (answer) => void noteTaken(change, answer),
@@ -121,8 +128,13 @@ async function deliver(change: Change, isLate: boolean): Promise<ApiError | unde
   if (error && mayReturn(change, error)) return void awaited.add(subjectOf(change));
   void store(undefined, [change]);
   const caller = callers.get(id);
-  if (error && !caller)
-    complain(`${t("A change to “{title}” could not be saved.", { title })} ${error.message}`);
+  if (error && method === "DELETE" && error.code === "item_changed")
+    error.message = t("“{title}” was not deleted, because it has been changed on another device.", {
+      title,
+    });
+  else if (error && !caller)
+    error.message = `${t("A change to “{title}” could not be saved.", { title })} ${error.message}`;
+  if (error && !caller) complain(error.message);
   caller?.(error);
   return undefined;
 }
@@ -207,15 +219,17 @@ export async function submit(
   [method, path]: [method: string, path: string],
   body?: unknown,
   isAsked = true,
+  madeAt?: Moment,
 ): Promise<string> {
-  const change = { id: nextId(), home, method, path, body, title, ...momentNow() };
+  const change = { id: nextId(), home, method, path, body, title, ...(madeAt ?? momentNow()) };
   const replaced = outbox
     .peek()
-    .filter((one) => one.path === path && (playsOn(one, change) || editsAgain(one, change)));
+    .filter((one) => one.path === path)
+    .filter((one) => (isMark(one) && playsOn(one, change)) || editsAgain(one, change));
   replaced.forEach((one) => callers.get(one.id)?.());
   const written = store(change, replaced);
   const attempt = new Promise<ApiError | undefined>((settle) => callers.set(change.id, settle));
-  void flush(change);
+  void flush(madeAt ? undefined : change);
   const error = isConfirmed.peek() ? await unlessOffline(attempt) : undefined;
   callers.delete(change.id);
   if (outbox.peek().some(({ id }) => id === change.id)) await written;

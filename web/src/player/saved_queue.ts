@@ -8,7 +8,8 @@ import { ageOf, momentNow } from "../requests/clock";
 import { isConfirmed, unlessOffline } from "../requests/offline";
 import { fetchAll, homePath } from "../requests/library";
 import type { Item } from "../api/types";
-import { randomChangeId } from "../library/outbox";
+import { emptyOutbox, randomChangeId, submit } from "../library/outbox";
+import { outbox } from "../requests/answers";
 import { complain } from "../state/notices";
 import { homeId, isSignedIn } from "../state/session";
 import { placeAt } from "../play_rules/progress";
@@ -39,8 +40,36 @@ let isAdopting = false;
 let saving = Promise.resolve();
 let timer: number | undefined;
 
+/** The queue that could not be saved, as it was when that first happened. */
+let unsent: ReturnType<typeof savable>;
+
 /** The home's queue must not replace one that an earlier page could not save. */
 const mayAdopt = signal(false);
+
+function savable() {
+  const { entries, index, list } = player.queue.peek();
+  const home = (queueHome = entries[index]?.item.home ?? queueHome);
+  const idsAtHome = (some: typeof entries) =>
+    some.filter(({ item }) => item.home === home).map(({ item }) => item.id);
+  const body = {
+    items: idsAtHome(entries),
+    index: idsAtHome(entries.slice(0, index)).length,
+    positionMs: Math.round(player.position.peek() * 1000),
+  };
+  return home ? { home, title: entries[index]?.item.title ?? "", list, body, changed } : undefined;
+}
+
+/** A queue that is replaced before the home has it waits in the outbox, to reach the history. */
+function handOver(): void {
+  const former = unsent;
+  const song = former?.body.items[former.body.index];
+  const { entries, list } = player.queue.peek();
+  if (former?.list === list && entries.some(({ item }) => item.id === song)) return;
+  unsent = undefined;
+  if (!former || !song) return;
+  const path = withQuery("queue", { list: former.list });
+  submit(former, ["PUT", path], former.body, false, former.changed).catch(() => {});
+}
 
 function keepInStore(): void {
   if (!isSignedIn.peek()) return;
@@ -85,6 +114,7 @@ async function restore(isOfOpenTab = false): Promise<void> {
   take(found);
   [queueHome, changed] = [found.home, found.changed];
   isUnsaved = found.isUnsaved && (!isOfOpenTab || isOffline.peek());
+  unsent = isUnsaved ? savable() : undefined;
 }
 
 const announce = shareChanges("queue", () => restore(true));
@@ -103,30 +133,33 @@ export function followHeirs(heirs: Map<string, Item>): void {
 }
 
 async function write(): Promise<void> {
-  const { entries, index, list } = player.queue.peek();
-  const home = (queueHome = entries[index]?.item.home ?? queueHome);
-  if (!home) isUnsaved = false;
-  if (!home || !isUnsaved || !isConfirmed.peek() || isOffline.peek()) return;
-  const idsAtHome = (some: typeof entries) =>
-    some.filter(({ item }) => item.home === home).map(({ item }) => item.id);
+  const maySend = () => isConfirmed.peek() && !isOffline.peek();
+  handOver();
+  // The queues before this one go first.
+  if (maySend() && outbox.peek().some(({ path }) => path.startsWith("queue"))) await emptyOutbox();
+  const queue = savable();
+  if (!queue) isUnsaved = false;
+  if (!queue || !isUnsaved) return;
+  unsent ??= queue;
+  if (!maySend()) return;
   isUnsaved = false;
-  const sent = changed;
+  const { home, list, body, changed: sent } = queue;
   // A save that has had to wait must not undo what another device has played since.
   const ageMs = Math.abs(Date.now() - sent.at) > freshMs ? ageOf(sent) : undefined;
+  let isWaiting = false;
   try {
     const query = { ageMs, list, changeId: randomChangeId() };
-    const saved = await send<Item>("PUT", withQuery(`${homePath(home)}/queue`, query), {
-      items: idsAtHome(entries),
-      index: idsAtHome(entries.slice(0, index)).length,
-      positionMs: Math.round(player.position.peek() * 1000),
-    });
+    const saved = await send<Item>("PUT", withQuery(`${homePath(home)}/queue`, query), body);
     knownChange = ageMs ? undefined : saved.playedAt;
     markQueueSaved(sent).catch(() => {});
   } catch (error) {
-    isUnsaved ||=
+    isWaiting =
       error instanceof ApiError &&
       (error.isPassing || error.status === 401 || error.code === "disk_full");
+    isUnsaved ||= isWaiting;
     throw error;
+  } finally {
+    if (!isWaiting) unsent = undefined;
   }
 }
 
@@ -143,6 +176,8 @@ let hasComplained = false;
 
 function saveQuietly(): void {
   saveQueue().catch((error: ApiError) => {
+    // The queue of a home that was lost stays in the store, in case that home is restored.
+    if (error.code === "home_unknown") return;
     if (error.isPassing || [401, 501].includes(error.status) || hasComplained) return;
     hasComplained = true;
     complain(`${t("The queue could not be saved for your other devices.")} ${error.message}`);

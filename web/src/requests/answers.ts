@@ -4,7 +4,7 @@
 import { computed, signal } from "@preact/signals";
 import type { Item } from "../api/types";
 import type { Change } from "../store/database";
-import { keptItems, markKept, withMarks } from "../store/keeps";
+import { isKeptFile, keptChildren, keptItems, markKept, withMarks } from "../store/keeps";
 
 /** The changes that wait, in their order. library/outbox.ts stores and sends them. */
 export const outbox = signal<Change[]>([]);
@@ -18,15 +18,36 @@ let turns = 0;
 /** Call this before asking, because a slow answer must not replace that to a later question. */
 export const nextTurn = (): number => (turns += 1);
 
-export function noteAnswers(items: Item[], turn = nextTurn()): void {
-  for (const { home, id, kind, favouriteAt, rating } of items) {
+/** Gives a kept item the marks of `answer`, so that it also goes on at the right place offline. */
+function updateKept(kept: Item, answer: Item, taken?: Change): void {
+  const { id, albumId, seasonId, seriesId, favouriteAt, rating } = answer;
+  if (kept.favouriteAt !== favouriteAt || kept.rating !== rating)
+    markKept(kept, { favouriteAt, rating });
+  const { positionMs, playCount, playedAt } = answer;
+  const isSame =
+    kept.positionMs === positionMs && kept.playCount === playCount && kept.playedAt === playedAt;
+  // The kept file already shows the changes that wait, which the answer lacks.
+  const concernsIt = (change: Change) =>
+    change.id !== taken?.id && [id, albumId, seasonId, seriesId].includes(subjectOf(change));
+  if (isSame || !isKeptFile(answer) || outbox.peek().some(concernsIt)) return;
+  markKept(kept, { positionMs, playCount, playedAt });
+  // A book has one place, and the answer may not list the file that had it before.
+  const book = (kept.audiobook && positionMs && keptChildren(albumId ?? "")) || [];
+  for (const other of book.map(withMarks)) {
+    const isLater = Date.parse(other.playedAt ?? "") > Date.parse(playedAt ?? "");
+    if (other.id !== id && other.positionMs && !isLater) markKept(other, { positionMs: undefined });
+  }
+}
+
+/** `taken` is the change that `items` answer. */
+export function noteAnswers(items: Item[], turn = nextTurn(), taken?: Change): void {
+  for (const item of items) {
+    const { home, id, kind, favouriteAt, rating } = item;
     if ((answers.get(home + id)?.turn ?? 0) > turn) continue;
     answers.delete(home + id);
     answers.set(home + id, { kind, favouriteAt, rating, turn });
     const kept = keptItems.peek().get(id);
-    const shown = kept?.home === home && withMarks(kept);
-    if (shown && (shown.favouriteAt !== favouriteAt || shown.rating !== rating))
-      markKept(kept, { favouriteAt, rating });
+    if (kept?.home === home) updateKept(withMarks(kept), item, taken);
   }
   for (const key of answers.keys()) {
     if (answers.size <= answersMax) break;
@@ -61,8 +82,12 @@ function applied(item: Item, change: Change): Item {
 export function noteTaken(change: Change, answer?: Item): void {
   const item = { home: change.home, id: subjectOf(change) };
   const known = answers.get(item.home + item.id);
-  if (answer?.id === item.id) noteAnswers([{ ...answer, ...item }]);
-  else if (known) noteAnswers([applied({ ...known, ...item } as Item, change)]);
+  if (answer?.id === item.id) return noteAnswers([{ ...answer, ...item }], nextTurn(), change);
+  if (!known) return;
+  // Without an answer, a kept file stays at the place that it has.
+  const kept = keptItems.peek().get(item.id);
+  const { favouriteAt, rating } = applied({ ...known, ...item } as Item, change);
+  noteAnswers([{ ...(kept && withMarks(kept)), ...known, ...item, favouriteAt, rating } as Item]);
 }
 
 /** The waiting changes by their subject, except those that a later one undoes. */
