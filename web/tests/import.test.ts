@@ -1,4 +1,6 @@
 import assert from "node:assert/strict";
+import { once } from "node:events";
+import { createServer, type AddressInfo } from "node:net";
 import { test } from "node:test";
 import { button, go, heading, inspect, logIn, phone, says, site, until } from "./browser";
 
@@ -34,6 +36,14 @@ test("an iTunes library is previewed, and then imported for the chosen person", 
   await go(page, "#/playlists");
   await main.getByText("R&B").click();
   await shows(["Tide", "Anchor & Rope"]);
+});
+
+test("a preview names the playlist that an import would extend", async () => {
+  const buffer = Buffer.from('{"playlists": [{"name": "R&B", "items": [{"title": "Reef"}]}]}');
+  const file = { name: "lists.json", mimeType: "application/json", buffer };
+  await go(page, "#/settings/data");
+  await page.locator("input[type=file]").setInputFiles(file);
+  await says(page, 'The playlist "R&B" exists already');
 });
 
 test("an error is scrolled into view", async () => {
@@ -80,6 +90,13 @@ test("a server that does not answer is named", async () => {
   await button(page, "Read the server").click();
   await says(page, "no answer of a Subsonic server");
   await inspect(page, "import-server");
+  const mute = createServer((socket) => socket.destroy());
+  await once(mute.listen(0, "127.0.0.1").unref(), "listening");
+  const address = `http://127.0.0.1:${(mute.address() as AddressInfo).port}`;
+  await page.getByLabel("Address").fill(address);
+  await button(page, "Read the server").click();
+  const problem = await page.getByRole("dialog").getByText(address).innerText();
+  assert.ok(problem.startsWith(address), problem);
   await button(page, "Close").click();
 });
 
@@ -135,4 +152,24 @@ test("the suggested database is read, and its users are matched to people", asyn
   await says(page, /ben · Imported 1 playlist and 3 .* for Ben/);
   await go(page, "#/playlists");
   await shows(["Best", "Old", "R&B", "Sunday", "Sunday (2)", "Wrong"]);
+});
+
+test("a rule chooses among the playlists, and a low rating is not a missing one", async () => {
+  await go(page, "#/playlists");
+  await button(page, "New playlist").click();
+  await page.getByLabel("Name", { exact: true }).fill("Rated");
+  await page.getByLabel("Smart playlist").check();
+  await page.getByLabel("Field").selectOption("Playlist");
+  assert.equal(await page.getByLabel("Value").and(page.locator(":invalid")).count(), 1);
+  await page.getByLabel("Value").selectOption("R&B");
+  await inspect(page, "smart-playlist");
+  await button(page, "Add a rule").click();
+  const second = page.getByRole("group", { name: "Rule 2" });
+  await second.getByLabel("Field").selectOption("Rating");
+  await second.getByLabel("Test").selectOption("is less than");
+  await second.getByLabel("Value").fill("6");
+  await button(page, "Create").click();
+  await main.getByText("Rated", { exact: true }).click();
+  await heading(page, "Rated");
+  await shows(["Anchor & Rope"]);
 });

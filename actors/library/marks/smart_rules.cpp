@@ -222,7 +222,9 @@ class SmartRuleReader {
       rule.low = std::nextafter(last, smart_unbounded);
       rule.high = smart_unbounded;
     } else if (bound == SmartBound::high) {
-      rule.low = -smart_unbounded;
+      // An unrated song has the rating 0, but no low rating. "Less than 1" can only mean those.
+      const bool needs_stars = field.source == SmartSource::rating && first > 1 && !is_navidromes();
+      rule.low = needs_stars ? 1 : -smart_unbounded;
       rule.high = std::nextafter(first, -smart_unbounded);
     } else if (field.source == SmartSource::media_folder && !rule.is_negated) {
       rules_.media_folder_max = std::max(rules_.media_folder_max, first);

@@ -3,6 +3,9 @@
 
 import { mdiClose, mdiPlus } from "@mdi/js";
 import type { SmartRules } from "../api/types";
+import { fetchAll } from "../requests/library";
+import { homeId } from "../state/session";
+import { useLoad } from "../ui/use_load";
 import { Button, Field, Select } from "../ui/controls";
 import { latinDigits } from "../text/typed";
 import { t } from "../words/words";
@@ -99,6 +102,28 @@ function typeLatinDigits(event: InputEvent): void {
   document.execCommand("insertText", false, latin);
 }
 
+/** Offers the playlists that exist, because a rule that names another one matches nothing. */
+function PlaylistName({ rule: name, onChange }: EditorProps<string>) {
+  const lists = useLoad(() => fetchAll({ home: homeId.value, view: "playlists" })).value ?? [];
+  const names = new Set([name, ...lists.map(({ title }) => title)]);
+  return (
+    <span class="field compact">
+      <select
+        aria-label={t("Value")}
+        value={name}
+        required
+        onChange={(event) => onChange(event.currentTarget.value)}
+      >
+        {[...names].map((one) => (
+          <option key={one} value={one}>
+            {one || t("Choose …")}
+          </option>
+        ))}
+      </select>
+    </span>
+  );
+}
+
 function Condition({ rule, onChange }: EditorProps<Rule>) {
   const [operator, operand] = firstOf(rule);
   const [stated, value] = firstOf(operand);
@@ -130,7 +155,9 @@ function Condition({ rule, onChange }: EditorProps<Rule>) {
         isCompact
       />
       <Select label={t("Test")} options={tests} value={operator} onChange={setOperator} isCompact />
-      {typeof value === "boolean" ? (
+      {kindOf(field) === "playlist" ? (
+        <PlaylistName rule={(value as string | null) ?? ""} onChange={setValue} />
+      ) : typeof value === "boolean" ? (
         <Select
           label={t("Value")}
           options={answers}
