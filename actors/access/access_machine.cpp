@@ -137,6 +137,11 @@ class AccessMachine::Impl {
     if (const auto* known = log_.find(grant.id)) {
       return *known;
     }
+    if (step.context.standing(grant) == Standing::paused) {
+      return Error{ErrorCode::home_offline,
+                   "the home was moved or copied, so its logins and links are paused: run `hearth "
+                   "backup confirm` there first"};
+    }
     if (auto held = log_.of(grant.account, grant.kind); held.size() >= grants_max(grant.kind)) {
       std::erase_if(held, [&](const Grant& each) {
         return each.kind != GrantKind::invitation && !has_expired(each, step.context.time);
