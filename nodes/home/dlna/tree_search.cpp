@@ -146,7 +146,10 @@ class TreeSearch : public std::enable_shared_from_this<TreeSearch> {
       List list{container.in_section(type.section), query_.criteria.required_words(type), type.bit};
       // No view lists the folders. All of them are listed only if nothing else is wanted.
       const bool is_tree = type.bit == folder_class && list.words.empty();
-      list.form = is_tree ? flat_form(folder_class) : home::ListForm{};
+      if (type.bit == folder_class) {
+        list.form = flat_form(folder_class);  // Files that match are examined in their own views.
+        list.form.is_flat = is_tree;
+      }
       list.all_match = query_.criteria.verdict(type) == Verdict::always;
       if ((classes & type.bit) == 0 || (is_tree && classes != folder_class)) {
         continue;

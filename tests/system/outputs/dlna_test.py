@@ -17,7 +17,7 @@ from outputs.dlna_site import (TRACKS, DlnaTest, scanned_server, titles, write_f
                                write_track)
 from outputs.friends_lan import ip
 from people import Person, Waiting
-from suite import PATIENCE, sweep
+from suite import PATIENCE, long_only, sweep
 
 FLAT = [f"Flat {number:04}" for number in range(450)]
 SILENCE_S = 1  # No answer may come for so long, which a slow machine cannot fail.
@@ -253,6 +253,22 @@ class ManyFolders(DlnaTest):
         self.assertEqual((page.total, titles(page)), (len(SHELVES), ["On Shelf 1099"]))
         self.assertEqual(page.objects[0].id,
                          self.server.find("Folders", "Stack", "Shelf 1099", "On Shelf 1099").id)
+
+
+@long_only
+class ManyMatches(DlnaTest):
+    songs = 10_100  # Just over half of what a search may examine.
+
+    @classmethod
+    def setUpClass(cls):
+        for number in range(cls.songs):
+            write_track(cls.work / f"Media/{number // 100}/{number}.mp3", TIT2=f"Song {number}")
+        write_track(cls.work / "Media/Songbook/a.mp3", TIT2="Tune", TALB="Tunes")
+        cls.start_home(cls.songs + 1)
+
+    def test_a_search_of_all_classes_counts_each_file_once_towards_its_limit(self):
+        found = self.server.search('dc:title contains "song"', RequestedCount=1)
+        self.assertEqual((found.total, titles(found)), (self.songs + 1, ["Songbook"]))
 
 
 class Lifecycle(DlnaTest):
