@@ -117,6 +117,11 @@ GrantFront::GrantFront(http::EventLoop& loop, ApiContext context, bool is_home, 
                                        cli::version)),
       open_routes_(audience_guard({})) {
   add_app_routes(open_routes_);
+  // The app asks this while another of its requests is slow.
+  open_routes_.add({"GET", "/healthz"},
+                   [](const http::ExchangePtr& exchange, const http::PathValues& /*values*/) {
+                     exchange->respond(json_response(200, R"({"status":"ok"})"));
+                   });
   add_sign_in_routes(open_routes_, check_, [this](const Verified& login) {
     return api_for(login, to_text(login.shown.grants.at(0).id)).session();
   });

@@ -1,5 +1,7 @@
 #include "nodes/home/renderer/play_queue.hpp"
 
+#include "nodes/home/media/progress_rule.hpp"
+
 #include <algorithm>
 #include <chrono>
 #include <utility>
@@ -35,7 +37,21 @@ std::string path_start_of(const std::string& url) {
   return url.substr(url.find('/', url.find("//") + 2), path_start_bytes);
 }
 
+bool ignores_repeat(const home::Item& item) {
+  return item.details.is_audiobook ||
+         (item.kind == home::ItemKind::video && media::progress_rule(item).resume_from);
+}
+
 }  // namespace
+
+std::optional<std::size_t> PlayQueue::next() const {
+  const bool is_last = list_.index + 1 >= list_.ids.size();
+  return is_last && ignores_repeat(current_) ? std::nullopt : list_.next();
+}
+
+std::optional<std::size_t> PlayQueue::following() const {
+  return ignores_repeat(current_) ? next() : list_.following();
+}
 
 void PlayQueue::reset(TrackList list) {
   *this = PlayQueue(revision_ + 1);
@@ -107,11 +123,11 @@ bool PlayQueue::has_moved_on(const Observation& seen) const {
 
 /// The change of track must show in the reported URI, and only music needs it.
 bool PlayQueue::wants_next() const {
-  const auto following = list_.following();
-  if (track_.was_next_due || !following || !track_.was_uri_seen || cuts_tracks_short_) {
+  const auto index = following();
+  if (track_.was_next_due || !index || !track_.was_uri_seen || cuts_tracks_short_) {
     return false;
   }
-  return current().kind == home::ItemKind::audio && list_.ids[*following] != current().id &&
+  return current().kind == home::ItemKind::audio && list_.ids[*index] != current().id &&
          has_begun() && is_ending() && !track_.deferred_seek;
 }
 

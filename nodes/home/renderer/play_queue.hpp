@@ -107,6 +107,10 @@ class PlayQueue {
   [[nodiscard]] bool is_transcoded() const { return track_.is_transcoded; }
   [[nodiscard]] const home::Item& current() const { return current_; }
   [[nodiscard]] const TrackList& list() const { return list_; }
+  /// As those of `TrackList`, but a book or a film ignores the repeat mode. The app has no button
+  /// for it there, so the mode is one that music has left behind.
+  [[nodiscard]] std::optional<std::size_t> next() const;
+  [[nodiscard]] std::optional<std::size_t> following() const;
   /// It rises whenever the list changes, which includes its index.
   [[nodiscard]] std::uint32_t revision() const { return revision_; }
 

@@ -95,6 +95,7 @@ Result<PlayRequest> read_play_request(const http::Request& request, const Listen
                                                       {"day"},
                                                       {"resume", Type::flag},
                                                       {"paused", Type::flag},
+                                                      {"forStarter", Type::flag},
                                                       {"repeat"},
                                                       {"shuffle", Type::flag},
                                                       {"unshuffled", Type::texts},
@@ -118,6 +119,7 @@ Result<PlayRequest> read_play_request(const http::Request& request, const Listen
   }
   play.wishes = {body.value("sound", ""), body.value("subtitles", "")};
   play.is_paused = body.value("paused", false);
+  play.is_for_starter = body.value("forStarter", false);
   return play;
 }
 

@@ -22,6 +22,7 @@ struct PlayRequest {
   bool is_paused = false;
   std::optional<std::uint32_t> revision = {};  ///< If set, only this queue may be replaced.
   ItemId list = {};                            ///< As in `home::SaveQueue`.
+  bool is_for_starter = false;                 ///< See `FormerQueues`.
 };
 
 /// Reads the body of POST /renderers/{renderer}/play. Without a member `home`, it takes the

@@ -283,7 +283,8 @@ void Player::change_track(const TrackList& list, bool must_play, const Done& don
     if (queue_.is_loaded()) {
       recorder_.save_position();
     }
-    loads_paused_ = !must_play && (!queue_.is_loaded() || queue_.state() == PlayState::paused);
+    const bool is_still = !queue_.is_loaded() || queue_.state() == PlayState::paused;
+    loads_paused_ = (is_still && !must_play) || holds_slide();
     problem_.clear();
     skipped_in_a_row_ = 0;
     queue_.set_list(list);
@@ -340,7 +341,7 @@ void Player::next(const Done& done) {
   submit_for_queue(starts_.hold(done), [this](const Done& finish) {
     if (const auto place = media::next_place(queue_.current(), position())) {
       move_to(*place, finish);
-    } else if (const auto index = queue_.list().next()) {
+    } else if (const auto index = queue_.next()) {
       jump(*index, std::nullopt, finish);
     } else {
       finish(Error{ErrorCode::not_found, "this is the last track of the queue"});

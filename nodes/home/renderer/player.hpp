@@ -3,6 +3,7 @@
 #include "nodes/home/media/track_collector.hpp"
 #include "nodes/home/renderer/change_watch.hpp"
 #include "nodes/home/renderer/device.hpp"
+#include "nodes/home/renderer/former_queues.hpp"
 #include "nodes/home/renderer/order_guard.hpp"
 #include "nodes/home/renderer/play_request.hpp"
 #include "nodes/home/renderer/player_errors.hpp"
@@ -92,6 +93,7 @@ class Player final {
   /// Who started the queue.
   [[nodiscard]] const Listener& listener() const { return source_.listener(); }
   [[nodiscard]] const ListenerSource& source() const { return source_; }
+  [[nodiscard]] FormerQueues& former_queues() { return former_queues_; }
   [[nodiscard]] const Sleep& sleep_timer() const { return sleep_; }
   /// Several episodes have ended untouched, so the present one waits in a pause.
   [[nodiscard]] bool asks_if_watching() const;
@@ -137,6 +139,7 @@ class Player final {
   [[nodiscard]] bool waits_for_home(const Described& answer);
   void advance(const Done& done);
 
+  [[nodiscard]] bool holds_slide() const;
   void ask_home(const ItemId& id, const media::Reply<home::Item>& reply);
   void jump(std::size_t index, std::optional<Millis> start, const Done& done,
             bool stays_paused = false);
@@ -161,6 +164,7 @@ class Player final {
   PlayQueue queue_;
   ProgressRecorder recorder_{source_, home_, queue_};
   OrderGuard guard_{source_, home_, queue_};
+  FormerQueues former_queues_{source_, queue_};
   std::shared_ptr<const Listener> sender_;  ///< Set only during `on_behalf_of`.
   /// These two are of a queue that has yet to replace `queue_`.
   std::shared_ptr<media::MediaSource> incoming_source_;

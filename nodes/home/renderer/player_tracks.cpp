@@ -108,7 +108,7 @@ void Player::react(const Observation& seen, const Done& done) {
         recorder_.save_position();
       }
       skipped_in_a_row_ = 0;
-      queue_.move_on(queue_.list().following().value_or(0), seen, now);
+      queue_.move_on(queue_.following().value_or(0), seen, now);
       recorder_.begin_track();
       recorder_.save_queue();
       break;
@@ -159,7 +159,7 @@ void Player::seek_as_due(const Observation& seen, const Done& done) {
 
 /// The track that the renderer may go on with by itself. Zero: none.
 ItemId Player::gapless_next() const {
-  const auto index = queue_.list().following();
+  const auto index = queue_.following();
   return index && !sleep_.is_after_track ? queue_.list().ids[*index] : ItemId{};
 }
 
@@ -176,7 +176,7 @@ void Player::announce_next(const Done& done) {
       return;
     }
     auto later = queue_.list();
-    later.index = later.following().value_or(0);
+    later.index = queue_.following().value_or(0);
     make_offer(later, item.value(), {}, [this, item, done](const Result<dlna::Offer>& next) {
       if (!next) {
         done(next.error());
@@ -239,7 +239,7 @@ void Player::advance(const Done& done) {
     done({});
     return;
   }
-  const auto following = list.following();
+  const auto following = queue_.following();
   if (!following) {
     sleep_ = {};
     recorder_.finish_track();
@@ -260,6 +260,13 @@ void Player::advance(const Done& done) {
   });
 }
 
+/// A paused slide show stays paused when its page is turned. Only a screen shows a paused slide.
+bool Player::holds_slide() const {
+  const auto& slide = queue_.current();
+  return queue_.state() == PlayState::paused && remote_.seeks_in_pause() &&
+         (slide.kind == home::ItemKind::image || slide.details.film.role == home::VideoRole::clip);
+}
+
 void Player::ask_home(const ItemId& id, const media::Reply<home::Item>& reply) {
   source_.show(home_, id, media::with_deadline(loop_, reply));
 }
@@ -277,7 +284,7 @@ void Player::jump(std::size_t index, std::optional<Millis> start, const Done& do
     }
     problem_.clear();
     skipped_in_a_row_ = 0;
-    loads_paused_ = stays_paused;
+    loads_paused_ = stays_paused || (!start && holds_slide());
     enter(index, item, start, done);
   };
   guard_.admit_start(index, done,
@@ -285,7 +292,7 @@ void Player::jump(std::size_t index, std::optional<Millis> start, const Done& do
 }
 
 /// With a `start`, the current track goes on from there. Without one, a track begins: at its saved
-/// place, unless it is the same one again.
+/// place, unless it is the same one again, or another file of the book that plays.
 void Player::enter(std::size_t index, const Described& item, std::optional<Millis> start,
                    const Done& done) {
   home::Item track{};
@@ -295,7 +302,9 @@ void Player::enter(std::size_t index, const Described& item, std::optional<Milli
   if (item || (is_same && is_outage(item))) {
     track = item ? item.value() : queue_.current();
   }
-  queue_.select(index, track, start.value_or(is_same ? Millis{} : media::start_of(track)));
+  const bool begins_anew = is_same || (track.details.is_audiobook &&
+                                       track.context.album == queue_.current().context.album);
+  queue_.select(index, track, start.value_or(begins_anew ? Millis{} : media::start_of(track)));
   if (!start) {
     recorder_.begin_track();
   }
@@ -392,7 +401,7 @@ void Player::on_started(const Done& done) {
 /// Goes on with the next track, unless that would fail for the same reason.
 void Player::skip(const Error& why, const Done& done) {
   const auto named = cannot_play(queue_.current().title, why);
-  const auto index = queue_.list().next();
+  const auto index = queue_.next();
   if (kind_of(why.code) == ErrorKind::transient || !index || ++skipped_in_a_row_ == skips_max) {
     fail(named);
     done(named);

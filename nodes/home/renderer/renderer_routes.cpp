@@ -79,12 +79,21 @@ Result<Order> read_status(RendererService& renderers, const Caller& asker) {
   return Order{await, Needs::player};
 }
 
-Result<Order> read_play(const Caller& caller) {
-  const auto request = read_play_request(caller.exchange->request(), caller.listener);
+Result<Order> read_play(const Caller& asker) {
+  const auto request = read_play_request(asker.exchange->request(), asker.listener);
   if (!request) {
     return request.error();
   }
-  return order_to(&Player::play, request.value());
+  if (!request.value().is_for_starter) {
+    return order_to(&Player::play, request.value());
+  }
+  return Order{[asked = request.value()](Player& player, const Caller& caller) {
+    player.former_queues().find_starter(asked, [&player, caller, asked](const Listener& starter) {
+      auto given_back = asked;
+      given_back.listener = starter;
+      order_to(&Player::play, given_back).carry_out(player, caller);
+    });
+  }};
 }
 
 /// After Stop, the queue that it emptied is played anew, in the caller's own scope.
@@ -234,6 +243,7 @@ void give_order(RendererService& renderers, const Caller& caller, const std::str
       auto& player = found ? *found.value() : *absent;
       if (caller.exchange->request().method != "GET") {
         player.note_touch();
+        player.former_queues().note_order(caller.listener);
       }
       given.carry_out(player, caller);
     } else if (absent != nullptr) {

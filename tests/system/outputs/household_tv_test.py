@@ -288,6 +288,45 @@ class HouseholdTvTest(LimitedOrderTests, HouseholdTvSite):
         wait_for("the play", lambda: self.public.json(film, dan).get("playCount"))
         self.assertNotIn("playCount", self.public.json(film, owner))
 
+    def give_back(self, phone, page, *titles):
+        """Plays the titles as the app's Undo does, and returns whether they are the phone's own."""
+        body = {"home": self.home_id, "items": [self.item(title) for title in titles],
+                "positionMs": 20_000, "paused": True, "forStarter": True}
+        return self.public.json(f"/api/v1/renderers/{page.id}/play", phone, "POST", body)["own"]
+
+    def test_a_film_that_is_given_back_keeps_its_place_for_the_family(self):
+        page, fay = self.add_tv(), self.sign_in_limited("Fay")
+        self.lan.json(page.path + "play", {}, "POST",
+                      {"item": self.item("Anchor"), "positionMs": 20_000})
+        self.play_from(fay, page, "Ferry")
+        self.assertFalse(self.give_back(fay, page, "Anchor"))
+        page.report(key="seek", targetMs=70_000)
+        film = f"items/{self.item('Anchor')}"
+        wait_for("the place", lambda: self.lan.json(page.path + film).get("positionMs") == 70_000)
+        self.assertNotIn("positionMs", self.public.json(f"{self.api}/{film}", fay))
+
+    def test_nobody_gets_more_by_giving_a_queue_back(self):
+        page, owner, gus = self.add_tv(), self.home.sign_in(), self.sign_in_limited("Gus")
+        self.give_back(owner, page, "Anchor", "Diary")
+        self.play_from(gus, page, "Ferry")
+        self.assertTrue(self.give_back(gus, page, "Anchor", "Diary"), "he does not see one")
+        self.assertTrue(self.give_back(gus, page, "Anchor", "Ferry"), "one was not in the queue")
+        self.assertTrue(self.give_back(self.sign_in_limited("Hal"), page, "Big"))
+        self.assertFalse(self.give_back(gus, page, "Anchor"))
+
+    def test_an_arrow_key_leaves_a_paused_slide_show_paused(self):
+        page, owner = self.add_tv(), self.home.sign_in()
+        player = f"/api/v1/renderers/{page.id}"
+        (month,) = self.lan.json(page.path + "items?view=months")["items"]
+        self.lan.json(page.path + "play", {}, "POST", {"item": month["id"], "paused": True})
+        for key, index in (("next", 1), ("next", 2), ("previous", 1)):
+            page.report(key=key)
+            wait_for("the slide", lambda at=index: self.public.json(player, owner)["index"] == at)
+            self.assertEqual(self.public.json(player, owner)["state"], "paused")
+
+    def test_the_apps_ping_is_answered_at_every_address(self):
+        self.assertEqual([at.status("/healthz") for at in (self.lan, self.public)], [200, 200])
+
     def test_no_refusal_describes_a_private_film(self):
         page, owner, eve = self.add_tv(), self.home.sign_in(), self.sign_in_limited("Eve")
         player = f"/api/v1/renderers/{page.id}"

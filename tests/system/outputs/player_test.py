@@ -185,6 +185,13 @@ class OutputTests:
         self.finish_track()
         self.hears("One")
 
+    def test_a_book_ignores_repeat_and_the_old_place_of_its_next_file(self):
+        self.prepare({"places": {"Epilogue": 100}})
+        self.start("Saga", index=0, repeat="one", paused=True)
+        self.assertLess(self.call("/next", "POST")["positionMs"], 10_000)
+        self.finish_track()
+        self.follow_until("finished")
+
     def test_a_slide_show_goes_from_a_photo_to_a_clip_to_a_photo(self):
         self.start("2023-08")
         self.hears("VID_20230805_120000")

@@ -1,0 +1,67 @@
+#include "nodes/home/renderer/former_queues.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <utility>
+
+namespace hearth::renderer {
+
+namespace {
+
+/// This is enough for several phones that replace each other's queues.
+constexpr std::size_t former_queues_max = 8;
+/// Whoever brings a queue back after this time probably watches it themselves.
+constexpr std::chrono::hours former_queue_life{1};
+
+}  // namespace
+
+void FormerQueues::note_order(const Listener& sender) {
+  const auto& starter = source_.listener();
+  const bool is_in_use = queue_.is_loaded() || queue_.state() == PlayState::paused ||
+                         queue_.state() == PlayState::starting;
+  if (!is_in_use || sender.login.id == starter.login.id) {
+    return;
+  }
+  IdSet items(queue_.list().ids.begin(), queue_.list().ids.end());
+  std::erase_if(queues_, [&](const Former& each) {
+    return each.sender == sender.login.id && each.items == items;
+  });
+  queues_.push_front({sender.login.id, starter, std::move(items), http::EventLoop::now()});
+  if (queues_.size() > former_queues_max) {
+    queues_.pop_back();
+  }
+}
+
+void FormerQueues::find_starter(const PlayRequest& request,
+                                std::function<void(const Listener&)> reply) const {
+  const auto& sender = request.listener;
+  const auto ids = request.order.ids.value_or(std::vector<ItemId>{});
+  const IdSet items(ids.begin(), ids.end());
+  const auto former = std::ranges::find_if(queues_, [&](const Former& each) {
+    return each.sender == sender.login.id && std::ranges::includes(each.items, items) &&
+           http::EventLoop::now() - each.ordered_at < former_queue_life;
+  });
+  if (ids.empty() || former == queues_.end()) {
+    reply(sender);
+    return;
+  }
+  // The queue will play in the starter's scope, which must not show the sender anything more.
+  const auto by_sender = std::make_shared<Inspection>(source_, request.wish.home, sender.login);
+  const auto by_starter =
+      std::make_shared<Inspection>(source_, request.wish.home, former->starter.login);
+  by_sender->unasked = home::rights_of(sender.login).is_owner() ? IdSet() : items;
+  by_starter->unasked = {ids.at(request.order.index.value_or(0))};
+  by_sender->done = [by_starter, sender, starter = former->starter, alive = std::weak_ptr(alive_),
+                     answer = std::move(reply)](const Inspection& seen, const Result<void>& asked) {
+    by_starter->done = [sender, starter, alive, answer, sees_all = asked && seen.hidden.empty()](
+                           const Inspection& starters, const Result<void>& outcome) {
+      if (!alive.expired()) {
+        answer(sees_all && outcome && starters.hidden.empty() ? starter : sender);
+      }
+    };
+    by_starter->run();
+  };
+  by_sender->run();
+}
+
+}  // namespace hearth::renderer
