@@ -174,6 +174,21 @@ test("a place that another device has reached later wins over one that waited", 
   assert.equal((await named("Leg2")).positionMs, 450_000);
 });
 
+test("a book jumps back into its earlier file, and goes on at the next one's start", async () => {
+  await play(page, await named("Leg2"));
+  await seek(page, 10);
+  await button(page, /^Open the player/).click();
+  const player = page.getByRole("dialog");
+  await button(player, "Back 30 seconds").click();
+  await bar(page).getByText("Leg1").waitFor();
+  assert.ok((await plays(page, 880)).time < 895);
+  await player.getByRole("slider", { name: "Position" }).fill("899");
+  await bar(page).getByText("Leg2").waitFor();
+  assert.ok((await plays(page)).time < 9);
+  await button(page, "Close the player").click();
+  await tap(page, "Pause");
+});
+
 test("a clock that is set back does not undo another device's later change", async () => {
   await switchLine(phone, "flight");
   await show(page, ebb);

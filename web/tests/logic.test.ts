@@ -16,7 +16,7 @@ import {
   visibleSections,
 } from "../src/ui/windowing";
 import { zoomed } from "../src/items/zoom";
-import { indexLeftAt } from "../src/play_rules/chapters";
+import { indexLeftAt, placeInBook } from "../src/play_rules/chapters";
 import { untouchedEpisodesMax } from "../src/play_rules/evening";
 import { advance, progressFrom, type Moment } from "../src/play_rules/progress";
 import { nextPlace, previousPlace } from "../src/play_rules/steps";
@@ -117,7 +117,7 @@ test("an edit that is made again on another person's queue means the same entrie
 test("the last entry is followed as the repeat mode says", () => {
   const modes = ["off", "all", "one"] as const;
   assert.deepEqual(
-    modes.map((mode) => following(queueOf([..."abc"], 2), mode)),
+    modes.map((mode) => following(queueOf([{}, {}, {}], 2), mode)),
     [undefined, 0, 2],
   );
 });
@@ -180,6 +180,30 @@ test("a path is told in plain words and in bits a second", () => {
 test("a shuffled queue keeps the files of a book in order, behind the songs", () => {
   const mixed = shuffle(queueOf([1, 11, 2, 12, 3, 13]), randomFrom(1), (item) => item > 10);
   assert.deepEqual(itemsOf(mixed).slice(3), [11, 12, 13]);
+});
+
+test("a book or a film ignores the repeat mode that music has left", () => {
+  for (const item of [{ audiobook: true }, { kind: "video", resumeFromMs: 5000 } as const])
+    for (const mode of ["all", "one"] as const)
+      assert.deepEqual(
+        [0, 1].map((index) => following(queueOf([item, item], index), mode)),
+        [1, undefined],
+      );
+});
+
+test("a jump back reaches into a book's earlier files, and into nothing else", () => {
+  const files = [..."xbbb"].map(
+    (albumId, at) => ({ id: `${at}`, albumId, audiobook: true, durationMs: 20_000 }) as Item,
+  );
+  assert.deepEqual(
+    [5, -5, -25, -45].map((seconds) => Object.values(placeInBook(queueOf(files, 3), seconds))),
+    [
+      [3, 5],
+      [2, 15],
+      [1, 15],
+      [1, 0],
+    ],
+  );
 });
 
 test("a book begins at its first file, and goes on where it was left", () => {

@@ -2,6 +2,7 @@
 
 import { computed } from "@preact/signals";
 import type { Item } from "../api/types";
+import { isOtherPart } from "../play_rules/chapters";
 import { following, type Queue } from "../play_rules/queue";
 import { local, position, queue, seeks } from "../player/player";
 import { urlOf } from "../requests/client";
@@ -32,7 +33,8 @@ export function jobsAhead({ entries, index }: Queue<Item>, seconds: number): Job
   for (let songs = 0; at !== undefined && ms < aheadMs && songs < songsMax; songs += 1) {
     const item = entries[at]?.item;
     if (!item || (songs > 0 && at === index)) break;
-    const job = jobFor(item, songs === 0 ? seconds : (item.positionMs ?? 0) / 1000);
+    const placeMs = isOtherPart(item, entries[index]?.item) ? 0 : (item.positionMs ?? 0);
+    const job = jobFor(item, songs === 0 ? seconds : placeMs / 1000);
     const size = bytesOf(job);
     if (item.kind === "audio" && bytes + size <= aheadBytesMax) {
       jobs.push(job);

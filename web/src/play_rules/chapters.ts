@@ -60,6 +60,25 @@ export function indexLeftAt(files: Item[]): number {
   return files[last]?.positionMs ? last : (last + 1) % files.length;
 }
 
+/**
+ * Whether `file` is another file of the book that has `heard`. A book has one place, so such a file
+ * begins at its start, whatever place its entry in the queue still has.
+ */
+export const isOtherPart = (file: Item, heard?: Item): boolean =>
+  !!file.audiobook && !!file.albumId && file.albumId === heard?.albumId && file.id !== heard.id;
+
+/** Where `seconds` of the current entry lies. Before its start lie the book's earlier files. */
+export function placeInBook({ entries, index }: Queue<Item>, seconds: number) {
+  const place = { index, seconds };
+  while (place.seconds < 0) {
+    const file = entries[place.index - 1]?.item;
+    if (!file?.durationMs || file.missing || !isOtherPart(file, entries[index]?.item)) break;
+    place.index -= 1;
+    place.seconds += file.durationMs / 1000;
+  }
+  return { index: place.index, seconds: Math.max(0, place.seconds) };
+}
+
 /** How long the files of the current book last that follow the current one in the queue. */
 export function laterPartsMs({ entries, index }: Queue<Item>): number {
   const book = entries[index]?.item.albumId;

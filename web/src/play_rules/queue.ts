@@ -1,5 +1,6 @@
 // The play queue as a value. Every function returns a new queue and keeps the current entry.
 
+import type { Item } from "../api/types";
 import { t } from "../words/words";
 
 export interface Entry<T> {
@@ -137,8 +138,14 @@ export function matched<T>(items: T[], known: Entry<T>[], idOf: (item: T) => str
   return items.flatMap((item) => unused.get(idOf(item))?.shift() ?? entriesOf([item]));
 }
 
-/** The index that plays when the current entry has ended, if any. */
-export function following<T>({ entries, index }: Queue<T>, repeat: Repeat): number | undefined {
+/** The player of a book or a film has jumps in place of the buttons that shuffle and repeat. */
+export const isBookOrFilm = ({ audiobook, kind, resumeFromMs }: Partial<Item> = {}): boolean =>
+  !!audiobook || (kind === "video" && resumeFromMs !== undefined);
+
+/** The index that plays when the current entry has ended, if any. A book or film never repeats. */
+export function following(queue: Queue<Partial<Item>>, mode: Repeat): number | undefined {
+  const { entries, index } = queue;
+  const repeat = isBookOrFilm(entries[index]?.item) ? "off" : mode;
   if (repeat === "one") return index;
   if (index + 1 < entries.length) return index + 1;
   return repeat === "all" && entries.length > 0 ? 0 : undefined;

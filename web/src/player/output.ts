@@ -3,11 +3,12 @@
 
 import { computed, signal } from "@preact/signals";
 import type { Item } from "../api/types";
-import { chaptersOf, indexAt } from "../play_rules/chapters";
+import { chaptersOf, indexAt, placeInBook } from "../play_rules/chapters";
 import type { Change, Output } from "./output_interface";
 import { local } from "./player";
 import { following, type Queue } from "../play_rules/queue";
 import { nextPlace, previousPlace } from "../play_rules/steps";
+import { complain } from "../state/notices";
 import type { Remote } from "./remote";
 
 /** The chosen TV or speaker. Only choice.ts sets it. */
@@ -44,7 +45,11 @@ export const seek = (seconds: number): void => output.value.seek(seconds);
 /** Of the jumps in an audiobook or a film, in seconds. */
 export const jumpS = 30;
 
-export const skip = (seconds: number): void => seek(position.value + seconds);
+export function skip(by: number): void {
+  const { index, seconds } = placeInBook(queue.value, position.value + by);
+  if (index === queue.value.index) seek(seconds);
+  else switchTo({ ...queue.value, index }, seconds).catch(complain);
+}
 
 export function jump(index: number): void {
   const entry = queue.value.entries[index];

@@ -10,6 +10,7 @@ import { complain, tell } from "../state/notices";
 import { bookSpeed, levelling, limitedKbps, volume } from "../state/preferences";
 import { copyOf, openCopy } from "../store/copies";
 import { Deck, type DeckEvents, type DeckState } from "./deck";
+import { isOtherPart } from "../play_rules/chapters";
 import { loudnessFactor } from "../play_rules/loudness";
 import type { Change, Output } from "./output_interface";
 import type { Playing } from "../play_rules/playing";
@@ -72,7 +73,7 @@ const events: DeckEvents = {
     const sleepsNow = sleepsAtEnd.value;
     if (sleepsNow) sleep.value = undefined;
     if (index === undefined) load({ ...queue.value, index: 0 }, 0);
-    else if (sleepsNow) load({ ...queue.value, index });
+    else if (sleepsNow) load(movedTo(index));
     else jump(index, index === queue.value.index ? 0 : undefined);
   },
   advanced() {
@@ -192,6 +193,13 @@ function startOf(item: Item): number {
   return item.resumeFromMs === undefined ? 0 : (item.positionMs ?? 0) / 1000;
 }
 
+/** The queue at `index`, whose entry forgets its place if the book has been elsewhere since. */
+function movedTo(index: number): Queue<Item> {
+  const item = queue.value.entries[index]?.item;
+  if (item && isOtherPart(item, current.peek())) item.positionMs = undefined;
+  return { ...queue.value, index };
+}
+
 /**
  * Waits until the playing track no longer needs the bandwidth, or the home's converter. A copy on
  * this device needs neither, and is loaded even if it is joined, so that Next starts at once.
@@ -199,7 +207,8 @@ function startOf(item: Item): number {
 function preloadNext(): void {
   if (active.urlForReceiver) return;
   const entry = upcoming();
-  const joins = entry && startOf(entry.item) === 0 && active.canJoin(entry.item);
+  const from = !entry || isOtherPart(entry.item, current.peek()) ? 0 : startOf(entry.item);
+  const joins = entry && from === 0 && active.canJoin(entry.item);
   if (joins && entry !== joined) join(entry);
   const copy = entry && copyOf(entry.item);
   // With one deck too, the next song must start in the event that ends this one.
@@ -210,7 +219,7 @@ function preloadNext(): void {
   const isNearEnd = active.duration - active.position < 20;
   if (!copy && (joins || (!isNearEnd && (ahead < 10 || limitedKbps(entry.item))))) return;
   [preloaded, preloadedCopy] = [entry, copy?.key];
-  spare.cue(entry.item, startOf(entry.item));
+  spare.cue(entry.item, from);
   spare.preload();
 }
 
@@ -247,7 +256,7 @@ function start(next: Queue<Item>, seconds?: number): void {
 }
 
 function jump(index: number, seconds?: number): void {
-  start({ ...queue.value, index }, seconds);
+  start(movedTo(index), seconds);
 }
 
 function edit(change: Change): void {

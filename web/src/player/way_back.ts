@@ -44,8 +44,9 @@ function savedPlace(item: Item): Place | undefined {
 }
 
 function isFar(from: Place, to: Place): boolean {
-  const rest = (from.item.durationMs ?? 0) / 1000 - from.seconds;
-  const distance = from.item.id === to.item.id ? to.seconds - from.seconds : rest + to.seconds;
+  const rest = ({ item, seconds }: Place) => (item.durationMs ?? 0) / 1000 - seconds;
+  const acrossFiles = Math.min(rest(from) + to.seconds, rest(to) + from.seconds);
+  const distance = from.item.id === to.item.id ? to.seconds - from.seconds : acrossFiles;
   return Math.abs(distance) > farSeconds;
 }
 

@@ -12,7 +12,7 @@ import {
   mdiSkipPrevious,
 } from "@mdi/js";
 import type { Item } from "../api/types";
-import { shuffle, unshuffle, type Queue } from "../play_rules/queue";
+import { isBookOrFilm, shuffle, unshuffle, type Queue } from "../play_rules/queue";
 import * as player from "../player/output";
 import { attempt } from "../state/notices";
 import { about, facts } from "../text/format";
@@ -90,8 +90,7 @@ function LongTransport() {
 const shuffleSongs = (queue: Queue<Item>) => shuffle(queue, Math.random, (item) => item.audiobook);
 
 export function Transport() {
-  const { audiobook, kind, resumeFromMs } = player.current.value ?? {};
-  if (audiobook || (kind === "video" && resumeFromMs !== undefined)) return <LongTransport />;
+  if (isBookOrFilm(player.current.value)) return <LongTransport />;
   const isShuffled = player.queue.value.unshuffled !== undefined;
   const { repeat } = player;
   const cycle = () =>

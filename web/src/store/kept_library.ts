@@ -171,6 +171,7 @@ export function keptList({ home, view, parent, words }: Question): Item[] | unde
     .filter((item) => item.home === home && !item.missing && !(isMusic && item.audiobook))
     .map(shown);
   if (/^(continue|resume)$/.test(view ?? "")) return found.sort(byLastPlay);
+  if (view === "rated") return found.sort((one, other) => (other.rating ?? 0) - (one.rating ?? 0));
   if (view === "most-played")
     return found.sort((one, other) => (other.playCount ?? 0) - (one.playCount ?? 0));
   if (!isChosen) found.sort((one, other) => one.title.localeCompare(other.title));
