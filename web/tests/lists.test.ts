@@ -112,7 +112,7 @@ function rowOf(item: Item, ...steps: [HistoryEntry["kind"], number?][]): string[
   const [sitting = assert.fail()] = sittingsOf(
     steps.map(([kind, positionMs], at) => ({
       ...{ id: `${at}`, at: "2027-01-04T12:00:00Z", kind, item, positionMs },
-      file: positionMs ? item : undefined,
+      file: positionMs === undefined ? undefined : item,
     })),
   );
   return [sitting.title, ...waysBack(sitting).map(({ text }) => text)];
@@ -129,6 +129,16 @@ test("a row of the history offers each place once, in a sentence", () => {
   assert.deepEqual(rowOf(episode, ["watched", 100_000]), [
     "Tides",
     "Undo “Watched” and go back to 1:40 in “S1 E2”",
+  ]);
+  assert.deepEqual(rowOf(film, ["watched", 100_000], ["jump", 100_000]), [
+    "Salt",
+    "Undo “Watched” and go back to 1:40",
+  ]);
+  assert.deepEqual(rowOf(episode, ["jump", 0], ["start"]), ["Tides", "Go back to “S1 E2”"]);
+  assert.deepEqual(rowOf(episode, ["jump", 100_000], ["start"]), [
+    "Tides",
+    "Go back to 1:40 in “S1 E2”",
+    "Mark S1 E2 as not begun",
   ]);
   assert.deepEqual(rowOf({ ...film, kind: "audio" }, ["queue"]), ["Music starting with “Salt”"]);
 });

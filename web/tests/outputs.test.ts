@@ -273,6 +273,21 @@ test("what the TV has stopped is not called paused, and can be resumed", async (
   await button(bar(), "Playing on TV").waitFor();
 });
 
+test("a queue that the TV has stopped is replaced without a notice", async () => {
+  await tv.evaluate(() => dispatchEvent(new KeyboardEvent("keydown", { keyCode: 413 })));
+  await button(bar(), "Connected to TV").waitFor();
+  // As on a phone that has not started this queue.
+  await page.evaluate(() => localStorage.removeItem("started-queue"));
+  await find(page, "Meadow");
+  await button(page.getByRole("main"), "Play").click();
+  await openPlayer();
+  await button(player(), "Bring back the last queue").waitFor();
+  await hasQueue("Daisy Elder");
+  await button(player(), "Pause").waitFor();
+  assert.equal(await page.getByText("The queue was replaced.").count(), 0);
+  await button(player(), "Close the player").click();
+});
+
 test("a phone that has missed a start adds to that queue, and does not replace it", async () => {
   const other = await logIn();
   await bar(other).waitFor();

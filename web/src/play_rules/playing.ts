@@ -13,6 +13,8 @@ export interface Playing {
   seconds: number;
   isPaused: boolean;
   tracks?: Tracks;
+  /** Somebody else has started it on a TV or speaker, and keeps its places when it returns. */
+  forStarter?: boolean;
 }
 
 /** Leaves out the entries that are missing, or that `fits` refuses. */

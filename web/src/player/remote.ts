@@ -89,6 +89,16 @@ export class Remote implements Output {
     await this.copy.settled();
   }
 
+  /** Whether another login has started the queue. */
+  get isOfAnother(): boolean {
+    return this.playback.peek()?.own === false;
+  }
+
+  /** Whether it plays or is paused. A queue that has stopped or finished only lies there. */
+  get isInUse(): boolean {
+    return ["starting", "playing", "paused"].includes(this.playback.peek()?.state ?? "");
+  }
+
   /** Stops following the output, which plays on. */
   close(): void {
     this.round += 1;
@@ -163,8 +173,10 @@ export class Remote implements Output {
 
   take(next: Playing): Promise<void> {
     this.repeat.value = next.repeat;
+    const goesOn = next.queue.entries === this.queue.peek().entries;
+    const forStarter = next.forStarter || (goesOn && this.isOfAnother) || undefined;
     return next.queue.entries[0]
-      ? this.start(next.queue, next.seconds, wishFor(next))
+      ? this.start(next.queue, next.seconds, { ...wishFor(next), forStarter })
       : this.stop();
   }
 
@@ -320,15 +332,15 @@ export class Remote implements Output {
 
   /** A hidden page asks only for the lock screen's sake. */
   private get isWatched(): boolean {
-    const state = this.playback.peek()?.state ?? "";
-    return !document.hidden || ["starting", "playing", "paused"].includes(state);
+    return !document.hidden || this.isInUse;
   }
 
   private async poll(after: number): Promise<void> {
     const [round, askedAt] = [(this.round += 1), Date.now()];
     clearTimeout(this.timer);
     try {
-      const answer = await request(`${this.path}?after=${after}`, { patienceMs: pollPatienceMs });
+      const wait = { patienceMs: pollPatienceMs, waitsUntil: this.listeners.signal };
+      const answer = await request(`${this.path}?after=${after}`, wait);
       const playback = (await answer.json()) as Playback;
       if (round !== this.round) return;
       this.report(playback, askedAt);

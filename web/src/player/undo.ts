@@ -16,7 +16,7 @@ const lost = signal<(Playing & { on: Output }) | undefined>(undefined);
 export const canBringBack = computed(() => lost.value?.on === output.value);
 
 /** Commands that overlap, as those of a double tap do, are undone together. */
-let change: { on: Output; commands: number; before?: Playing } | undefined;
+let change: { on: Output; commands: number; before?: Playing; wasIdle?: boolean } | undefined;
 
 const idsOf = ({ entries }: Queue<Item>): string =>
   entries.flatMap(({ item }) => (item.missing ? [] : item.id)).join();
@@ -43,15 +43,17 @@ export async function undoably(command: () => unknown, to?: Output): Promise<voi
   const told = notice.peek();
   mine.commands += 1;
   try {
-    if (on instanceof Remote) await on.known();
-    mine.before ??= only(on.playing());
+    const remote = on instanceof Remote ? on : undefined;
+    if (remote) await remote.known();
+    mine.before ??= { ...only(on.playing()), forStarter: remote?.isOfAnother };
+    mine.wasIdle ??= !!remote && !remote.isInUse;
     await command();
   } finally {
     mine.commands -= 1;
     if (mine.commands === 0 && change === mine) change = undefined;
     if (mine.commands === 0 && mine.before) {
       const now = on.queue.peek();
-      const isMissed = now.entries.length === 0 || !isUnedited(mine.before.queue);
+      const isMissed = !now.entries[0] || !(mine.wasIdle || isUnedited(mine.before.queue));
       const hasTold = !!notice.peek() && notice.peek() !== told;
       if (keep(mine.before, on) && isMissed) announce(now, hasTold);
       if (!to && idsOf(now) !== idsOf(mine.before.queue)) stored.set("started-queue", sumOf(now));

@@ -99,10 +99,17 @@ function goingBack({ file, positionMs = 0 }: HistoryEntry, { work }: Sitting): s
 }
 
 /** A start overwrites nothing, but the first one of an episode moves its series on. */
-function startOf({ kind, item, file }: HistoryEntry, { entries }: Sitting): string | undefined {
+function undoingStart(
+  { kind, item, file }: HistoryEntry,
+  { entries }: Sitting,
+): string | undefined {
   const end = entries.filter((each) => each.kind === "watched" && each.item.id === item.id)[0];
-  return kind === "start" && item.seriesId && !file && (!end || end.isUndo)
-    ? t("Started")
+  // The way back from skips at the very beginning does the same.
+  const isOffered = entries.some(
+    (each) => each.kind === "jump" && each.file?.id === item.id && !each.positionMs && !each.isUndo,
+  );
+  return kind === "start" && item.seriesId && !file && (!end || end.isUndo) && !isOffered
+    ? t("Mark {episode} as not begun", { episode: episodeNumber(item) || item.title })
     : undefined;
 }
 
@@ -121,7 +128,10 @@ function undoing(change: string, entry: HistoryEntry, { work }: Sitting): string
   return t("Undo “{change}” and go back to {time} in “{title}”", { change, time, title });
 }
 
-/** An older sitting must not take back the marks of later ones. */
+/**
+ * An older sitting must not take back the marks of later ones. A place to which the undoing of a
+ * later mark leads is not offered again.
+ */
 export function waysBack(sitting: Sitting): WayBack[] {
   const ways: WayBack[] = [];
   // A single skip just after resuming is noted as a start, so that place is offered if no other is.
@@ -130,10 +140,13 @@ export function waysBack(sitting: Sitting): WayBack[] {
   for (const entry of sitting.entries) {
     const isStart = entry.kind === "start";
     const place = !isStart || (entry === start && !hasWays) ? goingBack(entry, sitting) : undefined;
-    const mark = markOf(entry) ?? startOf(entry, sitting);
-    if (mark && !sitting.isOvertaken && !entry.isUndo) {
-      ways.push({ text: undoing(mark, entry, sitting), entry, undoes: true });
-    } else if (place) {
+    const mark = markOf(entry);
+    const undo = mark ? undoing(mark, entry, sitting) : undoingStart(entry, sitting);
+    const leadsThere = (way: WayBack) =>
+      way.undoes && markOf(way.entry) && goingBack(way.entry, sitting) === place;
+    if (undo && !sitting.isOvertaken && !entry.isUndo) {
+      ways.push({ text: undo, entry, undoes: true });
+    } else if (place && (entry.kind === "queue" || !ways.some(leadsThere))) {
       const undoes = entry.kind === "queue" || !(mark || isStart || sitting.isOvertaken);
       ways.push({ text: place, entry, undoes });
     }
