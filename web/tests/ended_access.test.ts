@@ -88,6 +88,27 @@ for (const item of [song, film]) {
   });
 }
 
+test("an open photo closes when its link is revoked or its folder is taken", async () => {
+  const photo = await named("Dune");
+  const link = await ask<Link>(owner, `${home}/links`, "POST", { item: photo.parent });
+  const [friend, kim] = [await open(link.url, phone), await child()];
+  await give(photo.parent);
+  await go(kim, `#/item/${photo.parent}`);
+  for (const page of [friend, kim]) {
+    const waiting = page.waitForRequest(/wait=1/);
+    await button(page, /^Dune/).click();
+    await waiting;
+  }
+  await ask(owner, `${home}/links/${link.id}`, "DELETE");
+  await give(other.parent);
+  await heading(friend, "This link does not work");
+  await says(kim, "This is not in the library");
+  for (const page of [friend, kim]) {
+    await page.getByRole("dialog", { name: "Photo viewer" }).waitFor({ state: "detached" });
+    await page.context().close();
+  }
+});
+
 test("a friend's gateway stops a song when its share is revoked", async (t) => {
   const account = (await ask<{ id: string }>(owner, "accounts/ben")).id;
   const wish = { home: home.slice("homes/".length), account, everything: true };

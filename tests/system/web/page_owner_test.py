@@ -25,6 +25,7 @@ class OwnerPageTest(LostHomeTest):
         for name in ("Songs/Drone", "Others/Other"):
             make(media / f"{name}.mp3", ["sine=d=200"], "-b:a 8k -ar 8000")
         make(media / "Films/Reel.webm", ["color=s=64x48:r=1:d=200"], "-c:v libvpx")
+        make(media / "Trip/Dune.jpg", ["color=s=64x48"], "-frames 1")
         flags = *self.joining(), "--admin", "127.0.0.1:0"
         login = self.pc.start("home", *flags, "--media", media, "--lan", "lo", until=LINK)[1]
         gateway = self.home("ben").start("gateway", *flags[:3], "ben", *flags[4:], until=LINK)[1]

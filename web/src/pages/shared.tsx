@@ -7,9 +7,7 @@ import type { Shared } from "../api/types";
 import { when } from "../text/format";
 import { useLoad } from "../ui/use_load";
 import { PlayerBar } from "../player_controls/controls";
-import { whilePlaying } from "../player/access_watch";
-import * as player from "../player/player";
-import { queueOf } from "../play_rules/queue";
+import { endMedia, whilePlaying } from "../player/access_watch";
 import { route } from "../state/router";
 import { LanguageChoice } from "../ui/language_choice";
 import { Failure, Loading, Solo } from "../ui/states";
@@ -27,7 +25,7 @@ export function SharedPage() {
   const onFailure = (failure: unknown) =>
     isRefusal(failure) ? reload() : Promise.reject(failure as Error);
   useEffect(() => whilePlaying((wait) => wait(homePath("")).catch(onFailure)), []);
-  useEffect(() => void (isOver && player.load(queueOf([]))), [isOver]);
+  useEffect(() => void (isOver && endMedia()), [isOver]);
   if (isOver) {
     return (
       <Solo title={t("This link does not work")}>

@@ -1,8 +1,8 @@
-// What is loaded plays on without a request. So while something plays, one request waits at the home
-// for the end of the link, of the login, or of a person's folder.
+// What is loaded plays on without a request. So while something plays or a photo is looked at,
+// one request waits at the home for the end of the link, of the login, or of a person's folder.
 
-import { computed, effect } from "@preact/signals";
-import type { Session } from "../api/types";
+import { computed, effect, signal } from "@preact/signals";
+import type { Item, Session } from "../api/types";
 import { queueOf } from "../play_rules/queue";
 import { answer, request, withQuery, type ApiError } from "../requests/client";
 import { fetchItem } from "../requests/library";
@@ -14,6 +14,7 @@ import { closeDialogs } from "../ui/dialog";
 import { video } from "./film_element";
 import { film } from "./media_session";
 import * as player from "./player";
+import { slide } from "./slide_viewer";
 
 /** The home answers a waiting request after 50 s. */
 const patienceMs = 60_000;
@@ -21,8 +22,24 @@ const patienceMs = 60_000;
 const shareCheckMs = 2000;
 
 const song = computed(() => player.queue.value.entries[player.queue.value.index]?.item);
-const playing = computed(() => film.value ?? (player.isPlaying.value ? song.value : undefined));
-const plays = computed(() => !!playing.value);
+const isVisible = signal(!document.hidden);
+document.addEventListener("visibilitychange", () => (isVisible.value = !document.hidden));
+
+const heard = computed(() => (player.isPlaying.value ? song.value : undefined));
+const seen = computed(() => film.value ?? (isVisible.value ? slide.value : undefined));
+const playing = computed(() => [heard.value, seen.value].filter((item) => !!item));
+const plays = computed(() => playing.value.length > 0);
+
+/**
+ * Call this when access to media has ended. It stops the `pictures` on the screen, and empties the
+ * queue of `music`, because a media key could otherwise play the rest of the buffer.
+ */
+export function endMedia({ music, pictures } = { music: true, pictures: true }): void {
+  if (music) player.load(queueOf([]));
+  if (!pictures) return;
+  video.pause();
+  closeDialogs();
+}
 
 type Ask = (wait: (path: string) => Promise<unknown>) => Promise<unknown>;
 
@@ -50,21 +67,19 @@ export function whilePlaying(ask: Ask, everyMs = 1000): () => void {
 }
 
 /** Only the home's word that the item is out of reach stops it. Nothing that is stored changes. */
-async function checkPlaying(): Promise<void> {
-  const item = playing.peek();
-  if (!item) return;
+async function check(item: Item): Promise<void> {
   await fetchItem(item.home, item.id, true).catch((error: ApiError) => {
     if (error.isPassing) throw error;
-    if (item !== playing.peek() || !/^(item_unknown|home_unknown|not_allowed)$/.test(error.code))
-      return;
-    if (film.peek()) {
-      video.pause();
-      closeDialogs();
-      replace("#/");
-    } else player.load(queueOf([]));
+    const isRefused = /^(item_unknown|home_unknown|not_allowed)$/.test(error.code);
+    if (!isRefused || !playing.peek().includes(item)) return;
+    const music = item === heard.peek();
+    endMedia({ music, pictures: !music });
+    if (!music) replace("#/");
     complain(error);
   });
 }
+
+const checkPlaying = () => Promise.all(playing.peek().map(check));
 
 function watchLogin(): () => void {
   let scope = "";
@@ -87,8 +102,9 @@ function watchLogin(): () => void {
 }
 
 async function checkShare(): Promise<void> {
-  const isOwn = homes.peek()?.some(({ id, owner }) => id === playing.peek()?.home && !owner);
-  if (!isOwn && !document.hidden) await checkPlaying();
+  const isShared = ({ home }: Item) =>
+    !homes.peek()?.some(({ id, owner }) => id === home && !owner);
+  if (!document.hidden) await Promise.all(playing.peek().filter(isShared).map(check));
 }
 
 export function watchAccess(): void {
