@@ -7,14 +7,13 @@ import { isConfirmed } from "./requests/offline";
 import type { Setup } from "./api/types";
 import { useLoad } from "./ui/use_load";
 import { openViewer } from "./items/open_viewer";
-import { watchAccess } from "./player/access_watch";
+import { endMedia, watchAccess } from "./player/access_watch";
 import { keepOutputChosen } from "./player/choice";
 import { redirectFilms } from "./player/commands";
 import { connectMediaSession, film } from "./player/media_session";
 import { keepMixFilled } from "./player/mix";
 import { current } from "./player/output";
 import * as player from "./player/player";
-import { queueOf } from "./play_rules/queue";
 import { keepQueueAtHome } from "./player/saved_queue";
 import { connectViewer } from "./player/slide_viewer";
 import { connectSpaceBar } from "./player/space_bar";
@@ -29,9 +28,9 @@ import { can, connectionError, isSignedIn, lastPage, loadSession, session } from
 import { keepWifiChecked } from "./state/wifi";
 import { allCopies } from "./store/copies";
 import { keeps } from "./store/keeps";
-import { closeDialogs, Overlays } from "./ui/dialog";
+import { Overlays } from "./ui/dialog";
 import { Failure, lazy, Loading, Solo } from "./ui/states";
-import { WifiOffer } from "./ui/wifi_offer";
+import { WayToHome } from "./ui/way_to_home";
 import { t } from "./words/words";
 import "./styles/base.css";
 import "./styles/dialogs.css";
@@ -61,9 +60,7 @@ function SignedIn() {
   useEffect(
     () => () => {
       player.pause();
-      // Otherwise a media key could play the rest of the buffer.
-      if (session.peek() !== "locked") player.load(queueOf([]));
-      closeDialogs();
+      endMedia({ music: session.peek() !== "locked", pictures: true });
     },
     [],
   );
@@ -80,7 +77,7 @@ function App() {
     return (
       <Solo title="Hearth">
         {error ? <Failure error={error} retry={loadSession} /> : <Loading />}
-        <WifiOffer />
+        <WayToHome />
       </Solo>
     );
   }

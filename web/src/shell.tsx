@@ -23,7 +23,7 @@ import { can, connectionError, home, homeId, homes } from "./state/session";
 import { keeps, usesRoom, wasEvicted } from "./store/keeps";
 import { Icon } from "./ui/controls";
 import { Empty, Heading, lazy, Loading } from "./ui/states";
-import { WifiOffer } from "./ui/wifi_offer";
+import { WayToHome } from "./ui/way_to_home";
 import { plural, rich, t, tAs } from "./words/words";
 
 const SettingsScreen = lazy(async () => (await import("./settings/settings")).SettingsScreen);
@@ -159,7 +159,7 @@ function Banner() {
           {rich("What is {link} still plays.", {
             link: <a href="#/kept">{t("on this device")}</a>,
           })}{" "}
-          <WifiOffer />
+          <WayToHome />
         </span>
       </p>
     );
@@ -168,7 +168,7 @@ function Banner() {
     return (
       <p class="banner failed" role="alert">
         <span>
-          {problem} {t("This page keeps trying.")} <WifiOffer />
+          {problem} {t("This page keeps trying.")} <WayToHome />
         </span>
       </p>
     );

@@ -5,7 +5,7 @@ import { execFileSync } from "node:child_process";
 import { renameSync, rmSync, writeFileSync } from "node:fs";
 import { test } from "node:test";
 import type { Item, Session } from "../src/api/types";
-import { lists, loseStore, stored } from "./away_phone";
+import { hasAppCopy, lists, loseStore, stored } from "./away_phone";
 import { ask, button, confirm, go, heading, inspect, plays, says, site, until } from "./browser";
 import {
   api,
@@ -109,6 +109,25 @@ test("no answer of a proxy drops a change, a file or the app's copy", async () =
   await switchLine(phone, "open");
   await hasSentAll(page);
   assert.equal(!!(await named("Tides")).favouriteAt, isOn);
+});
+
+test("a proxy's login is offered beside kept items, or else a reload reaches it", async () => {
+  await setLine(phone, 302);
+  await reload(page);
+  await says(page, "The proxy in front of Hearth wants you to sign in.");
+  await page.getByRole("link", { name: "Sign in at the proxy" }).click();
+  await page.waitForURL("**/portal");
+  phone.line = "open";
+  await page.goto(`${site.url}/?network`);
+  await page.waitForURL(({ search }) => !search);
+  await page.getByRole("navigation", { name: "Main" }).waitFor();
+
+  const bare = await signedInPhone();
+  await hasAppCopy(bare.page);
+  bare.line = 302;
+  await bare.page.reload({ waitUntil: "commit" });
+  await bare.page.waitForURL("**/portal");
+  await bare.page.context().close();
 });
 
 test("on a dead line, kept albums and their artists show before the line is given up", async () => {

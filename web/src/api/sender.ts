@@ -3,3 +3,6 @@
  * status, and that only ever means "try later".
  */
 export const isFromHome = (response: Response): boolean => response.headers.has("Hearth-Answer");
+
+/** The service worker leaves this address of the app to the network, and so to a proxy's login. */
+export const uncachedApp = "/?network";

@@ -42,8 +42,20 @@ export const isGone = (error: unknown): boolean =>
 /** Counts the requests that were refused for want of a login. */
 export const refusals = signal(0);
 
+/** Counts the revocations that the home could not yet record on all of its disks. */
+export const unrecorded = signal(0);
+
 /** Whether the home is out of reach. state/session.ts decides that. */
 export const isOffline = signal(false);
+
+/** Whether a proxy with a login of its own, such as Authelia, turns this browser away. */
+export const wantsProxyLogin = signal(false);
+
+function noteSender(response?: Response): void {
+  const isTurnedAway =
+    response?.type === "opaqueredirect" || /^40[13]$/.test(`${response?.status}`);
+  wantsProxyLogin.value = !!response && isTurnedAway && !isFromHome(response);
+}
 
 const patienceMs = 30_000;
 /** A home that was only frozen answers its old requests within this time of its return. */
@@ -70,12 +82,22 @@ const remedies: Record<string, string> = {
   not_convertible: t("The home could not convert this file. Download it for another player."),
 };
 
+/** From Android 17 on, an app without this permission cannot reach the local network. */
+export const withNearbyHint = (text: string): string =>
+  navigator.userAgent.includes("Android")
+    ? `${text} ${t("In Android's settings, allow this browser to find “Nearby devices”.")}`
+    : text;
+
 export function unreachable(): ApiError {
+  if (wantsProxyLogin.peek())
+    return new ApiError(t("The proxy in front of Hearth wants you to sign in."), 0);
   // Only the LAN address is not a secure context.
   const silence = isSecureContext
     ? t("Hearth does not answer. Check your connection, and that the home's computer is on.")
-    : t(
-        "Hearth does not answer. Check that you are in the home's network, and that the home's computer is on.",
+    : withNearbyHint(
+        t(
+          "Hearth does not answer. Check that you are in the home's network, and that the home's computer is on.",
+        ),
       );
   return new ApiError(
     navigator.onLine ? silence : t("This device is offline. Connect it to a network."),
@@ -93,7 +115,7 @@ function forApp(text: string): string {
 
 export function sentence(text: string): string {
   const capital = forApp(text).replace(
-    /^[a-z]+(?=[ ,:])/,
+    /^[a-z]+(?=[ ,]|: )/,
     (word) => word[0]?.toUpperCase() + word.slice(1),
   );
   return /[.!?⟧]$/.test(capital) ? capital : `${capital}.`;
@@ -143,22 +165,24 @@ async function ping(credentials: RequestCredentials = "omit"): Promise<boolean> 
   } as const;
   const response = await fetch("/healthz", options).catch(() => undefined);
   clearTimeout(timer);
-  if (!response) return false;
-  noteRetryAfter(response);
-  const mayWantLogin = credentials === "omit" && response.status < 500;
-  return isFromHome(response) || (mayWantLogin && ping("same-origin"));
+  if (response) noteRetryAfter(response);
+  if (response && isFromHome(response)) return true;
+  if (response && response.status < 500 && credentials === "omit") return ping("same-origin");
+  noteSender(response);
+  return false;
 }
 
 /** Every answer passes here, so that no other code ever sees the status of a proxy's. */
 function ofHome(response: Response | undefined): Response {
   if (response) noteRetryAfter(response);
+  if (response) noteSender(response);
   if (response && isFromHome(response)) {
     noteAnswer();
     return response;
   }
   void doubt(ping);
   response?.body?.cancel().catch(() => {});
-  if (!response || response.status >= 500) throw unreachable();
+  if (!response || response.status >= 500 || wantsProxyLogin.peek()) throw unreachable();
   const { status } = response;
   throw new ApiError(
     t("A proxy or the network answers in Hearth's place, with status {status}.", { status }),
@@ -201,6 +225,8 @@ export async function request(path: string, options: Options = {}): Promise<Resp
   const pageKey = stored.get("page-key");
   const init = {
     method: options.method,
+    // The home never redirects, and a proxy's way to its login page would fail like a dead line.
+    redirect: "manual" as const,
     signal: options.waitsUntil,
     body: options.file ?? body,
     // A change made while the tab closes must still arrive. Browsers allow that up to 64 KiB.
@@ -214,6 +240,7 @@ export async function request(path: string, options: Options = {}): Promise<Resp
   };
   const response = await fetchPatiently(`/api/v1${path}`, init, options.patienceMs ?? patienceMs);
   noteContact(response);
+  if (response.headers.has("Hearth-Unrecorded")) unrecorded.value += 1;
   if (response.ok || response.status === 304) return response;
   if (response.status === 401 && !path.startsWith("/session")) refusals.value += 1;
   throw await problemOf(response);

@@ -1,6 +1,10 @@
 // At an HTTPS address the app opens from the copy that worker/main.ts keeps of it.
 
-import { isOffline } from "../requests/client";
+import { uncachedApp } from "../api/sender";
+import { isOffline, wantsProxyLogin } from "../requests/client";
+import { isConfirmed } from "../requests/offline";
+import { keeps, keepsLoaded } from "../store/keeps";
+import { replace } from "./router";
 import { catalogue, locale } from "../words/words";
 
 export const opensOffline = location.protocol === "https:" && "serviceWorker" in navigator;
@@ -10,6 +14,19 @@ const firstCopyAfterMs = 3000;
 
 /** The copy has one catalogue. Another address makes the browser install the worker anew. */
 const workerUrl = catalogue ? `/worker.js?language=${locale.split("-")[0]}` : "/worker.js";
+
+/**
+ * A page that has just been opened goes to a proxy's login, as it would without a copy. Kept
+ * items must play without that login, so a page that has any only offers the way there.
+ */
+function followProxyLogin(isInUse: () => boolean): void {
+  if (location.pathname + location.search === uncachedApp) return replace(`/${location.hash}`);
+  const follow = () => {
+    const isNeeded = isInUse() || isConfirmed.peek() || keeps.peek().length > 0;
+    if (!isNeeded) location.replace(uncachedApp);
+  };
+  wantsProxyLogin.subscribe((isWanted) => isWanted && void keepsLoaded.then(follow));
+}
 
 /** Keeps the copy current. After an upgrade the page loads anew, but never while `isBusy`. */
 export function keepAppCopy(isBusy: () => boolean): void {
@@ -32,6 +49,7 @@ export function keepAppCopy(isBusy: () => boolean): void {
       update();
       tryAgain(2 * afterMs);
     }, afterMs);
+  followProxyLogin(() => isTouched || isBusy());
   addEventListener("pointerdown", touch, { once: true });
   addEventListener("keydown", touch, { once: true });
   workers.addEventListener("controllerchange", () => {

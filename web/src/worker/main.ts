@@ -1,7 +1,7 @@
 // The service worker. It only keeps a copy of the app, so that the app opens without a network.
 // Requests for the API and for media are none of its business.
 
-import { isFromHome } from "../api/sender";
+import { isFromHome, uncachedApp } from "../api/sender";
 
 /** Set by tools/worker.ts. Each build has a version of its own, so the browser notices it. */
 declare const BUILD: { version: string; paths: string[]; catalogues: string[] };
@@ -71,7 +71,8 @@ worker.addEventListener("install", (event) => {
 worker.addEventListener("activate", (event) => event.waitUntil(dropOldCopies()));
 
 worker.addEventListener("fetch", (event) => {
-  const { origin, pathname } = new URL(event.request.url);
+  const { origin, pathname, search } = new URL(event.request.url);
+  if (pathname + search === uncachedApp) return;
   const isOfApp = BUILD.paths.includes(pathname) || pathname.startsWith("/assets/");
   if (event.request.method !== "GET" || origin !== location.origin || !isOfApp) return;
   event.respondWith(answer(event.request, pathname));
