@@ -131,6 +131,27 @@ test("the countdown can be cancelled, and otherwise starts the next episode", as
   await plays(page, 0.1, "video");
 });
 
+test("the next episode keeps the speed and stays muted, and another film does not", async () => {
+  const video = page.locator("video");
+  const manner = () => video.evaluate((it: HTMLVideoElement) => [it.muted, it.playbackRate]);
+  await go(page, "#/series");
+  await link(/Tides/).click();
+  await link(/Episode 1/).click();
+  await plays(page, 0.1, "video");
+  await page.keyboard.press("m");
+  await button(page, "Playback").dispatchEvent("click");
+  await page.getByRole("dialog").getByLabel("Speed").selectOption("1.5");
+  await button(page, "Close").click();
+  await button(page, "Next").dispatchEvent("click");
+  await heading(page, "Episode 2");
+  await plays(page, 0.1, "video");
+  assert.deepEqual(await manner(), [true, 1.5]);
+  await find(page, "Sand");
+  await link("Play").click();
+  await plays(page, 0.1, "video");
+  assert.deepEqual(await manner(), [false, 1]);
+});
+
 test("a film's sleep timer ends with a chapter, with the episode, or in the countdown", async () => {
   const sleeps = async (when: string) => {
     await button(page, "Sleep timer").dispatchEvent("click");

@@ -24,13 +24,18 @@ interface StageOptions {
   isSilent?: boolean;
 }
 
+/** How the last film was played. Another episode of its series goes on like that. */
+let last: { seriesId?: string; muted: boolean; rate: number } | undefined;
+
 /** The film plays for as long as the element that gets `stage` is on the screen. */
 export function useFilm(item: Item, options: StageOptions) {
   const { start = 0, isPaused, tracks, hasControls, isSilent } = options;
   const stage = useRef<HTMLDivElement>(null);
   const [film] = useState(() => new Film(item, start));
   useLayoutEffect(() => {
-    Object.assign(video, { controls: !!hasControls, muted: !!isSilent, defaultPlaybackRate: 1 });
+    const before = item.seriesId && item.seriesId === last?.seriesId ? last : undefined;
+    Object.assign(video, { controls: !!hasControls, muted: before?.muted ?? !!isSilent });
+    video.playbackRate = video.defaultPlaybackRate = before?.rate ?? 1;
     video.setAttribute("aria-label", item.title);
     stage.current?.append(video);
     video.onplay = isSilent ? null : player.pause;
@@ -41,6 +46,7 @@ export function useFilm(item: Item, options: StageOptions) {
     film.shouldPlay = !isPaused;
     film.play(tracks);
     return () => {
+      last = { seriesId: item.seriesId, muted: video.muted, rate: video.playbackRate };
       unsubscribe();
       film.close();
       video.remove();
