@@ -10,6 +10,9 @@ const drills = {
   edge: "edge-crash",
 };
 
+/** A seek takes up to this long while all servers are up, so only a longer one is a pause. */
+const usualSeekMs = 1000;
+
 /**
  * Says what a loss has caused. Once that `isOver`, later changes are no longer its effects.
  * @typedef {(servers: DrawnServer[], isOver: boolean) => string[]} Measurement
@@ -61,9 +64,15 @@ function playFilm({ ask, part, write }) {
   let pausedMs = 0;
   let since = 0;
   let place = 0;
-  const stall = () => (since ||= performance.now());
-  const stalledMs = () => pausedMs + (since && performance.now() - since);
-  video.onwaiting = () => video.seeking || stall();
+  let graceMs = 0;
+  const stall = () => {
+    if (!since) [since, graceMs] = [performance.now(), video.seeking ? usualSeekMs : 0];
+  };
+  const stalledMs = () => {
+    const waitedMs = since && performance.now() - since;
+    return pausedMs + (waitedMs > graceMs ? waitedMs : 0);
+  };
+  video.onwaiting = stall;
   const endStall = () => ([pausedMs, since] = [stalledMs(), 0]);
   video.onplaying = endStall;
   video.onpause = () => video.error ?? endStall();

@@ -152,6 +152,21 @@ test("a film that the visitor has paused is not said to have played on", async (
   await says(page, "finds nothing wrong");
 });
 
+test("a film that waits in a seek is said to have paused", async () => {
+  await page.reload();
+  await plays(page, 1, "#film");
+  await page.route(/\?start=/, () => {});
+  await button(page, "Kill ap/directory/1").click();
+  await page
+    .locator("#film")
+    .evaluate((film: HTMLVideoElement) => (film.currentTime = film.duration - 5));
+  await says(page, "The film paused for");
+  await page.unrouteAll();
+  await button(page, "Bring everything back").click();
+  await page.reload();
+  await says(page, "finds nothing wrong");
+});
+
 test("all regions are shown as down, also after a reload, and the film returns with them", async () => {
   for (const name of ["eu", "us", "ap"]) await button(page, `Lose ${name}`).click();
   for (const step of ["lost", "reloaded"]) {
