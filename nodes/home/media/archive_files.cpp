@@ -2,6 +2,7 @@
 
 #include "actors/access/hidden_place.hpp"
 #include "messages/base/text.hpp"
+#include "messages/home/list_messages.hpp"
 
 #include <algorithm>
 #include <deque>
@@ -60,8 +61,9 @@ class ArchiveLister final : public std::enable_shared_from_this<ArchiveLister> {
   void take(const home::ItemsPage& page) {
     members_.insert(members_.end(), page.items.begin(), page.items.end());
     for (const auto& item : page.items) {
-      if (pending_.front().collection != Collection::folder && !item.parts.empty()) {
-        later_parts_.insert(later_parts_.end(), item.parts.begin() + 1, item.parts.end());
+      member_ids_.insert(item.id);
+      if (pending_.front().collection != Collection::folder) {
+        note_companions(item);
       }
     }
     // A page without items counts too, so that no home can keep this going.
@@ -76,25 +78,34 @@ class ArchiveLister final : public std::enable_shared_from_this<ArchiveLister> {
                    "some of these files are on a missing drive: connect it, and try again"});
     } else if (!page.next.empty()) {
       browse(page.next);
-    } else if (lacks_a_part()) {
-      show_later_part();
+    } else if (lacks_a_companion()) {
+      show_companion();
     } else {
       finish_folder();
     }
   }
 
-  /// A season or a playlist may list only the first of the files that are one film or episode.
-  bool lacks_a_part() {
-    while (!later_parts_.empty() &&
-           std::ranges::count(members_, later_parts_.front().id, &Item::id) != 0) {
-      later_parts_.pop_front();
+  /// Only a folder lists every file. Other containers list a film or an episode as its first part,
+  /// and a Live Photo without its video. A motion photo's video is inside the photo's own file.
+  void note_companions(const Item& item) {
+    for (std::size_t at = 1; at < item.parts.size(); ++at) {
+      companions_.push_back(item.parts[at].id);
     }
-    return !later_parts_.empty();
+    if (!item.context.film.motion.is_zero() && item.details.film.motion.size == 0) {
+      companions_.push_back(item.context.film.motion);
+    }
   }
 
-  void show_later_part() {
-    const auto id = later_parts_.front().id;
-    later_parts_.pop_front();
+  bool lacks_a_companion() {
+    while (!companions_.empty() && member_ids_.contains(companions_.front())) {
+      companions_.pop_front();
+    }
+    return !companions_.empty();
+  }
+
+  void show_companion() {
+    const auto id = companions_.front();
+    companions_.pop_front();
     source_.show(home_, id, [self = shared_from_this()](const Result<Item>& part) {
       if (self->is_wanted_() && part) {
         self->take({{part.value()}, ""});
@@ -108,10 +119,13 @@ class ArchiveLister final : public std::enable_shared_from_this<ArchiveLister> {
     const auto folder = std::move(pending_.front());
     pending_.pop_front();
     const auto members = std::exchange(members_, {});
+    member_ids_.clear();
     const bool has_discs = std::ranges::any_of(members, [&members](const Item& item) {
       return std::max(item.details.disc, 1U) != std::max(members.front().details.disc, 1U);
     });
     std::size_t position = 0;
+    // A Live Photo's video takes the photo's number, because programs pair the two by their names.
+    std::map<ItemId, std::size_t> motion_numbers;
     for (const auto& item : members) {
       if (item.kind == home::ItemKind::container) {
         add(item, folder.path);
@@ -125,7 +139,10 @@ class ArchiveLister final : public std::enable_shared_from_this<ArchiveLister> {
       } else if (folder.collection == Collection::playlist ||
                  folder.collection == Collection::playlist_file) {
         const auto digits = std::max<std::size_t>(std::to_string(members.size()).size(), 2);
-        name = fmt::format("{:0{}} - {}", ++position, digits, name);
+        const auto paired = motion_numbers.find(item.id);
+        const auto number = paired == motion_numbers.end() ? ++position : paired->second;
+        motion_numbers.emplace(item.context.film.motion, number);
+        name = fmt::format("{:0{}} - {}", number, digits, name);
       }
       files_.push_back({unique(above, name, true), item.id, item.version, item.size,
                         item.added_at_ms, item.kind, home::is_withheld(item)});
@@ -156,7 +173,8 @@ class ArchiveLister final : public std::enable_shared_from_this<ArchiveLister> {
   Reply<std::vector<ArchiveFile>> reply_;
   std::deque<Folder> pending_;
   std::vector<Item> members_;  ///< Of the first of `pending_`, so far.
-  std::deque<home::FilmPart> later_parts_;
+  std::set<ItemId> member_ids_;
+  std::deque<ItemId> companions_;  ///< Further files that belong to `members_`.
   std::vector<ArchiveFile> files_;
   std::set<std::string> taken_;
   std::map<std::string, std::size_t> copies_;
