@@ -28,6 +28,13 @@ bool has_unread_chapters(const StoredEntry& entry) {
   return entry.kind == ItemKind::audio && entry.keywords().contains("<Markers>");
 }
 
+/// Releases up to 0.10 took a HEIF or AVIF photo's proof from its bytes, and not from its picture.
+bool has_outdated_proof(const CatalogueStore& store, Slot slot) {
+  const auto& mime = store.text(store.at(slot).mime);
+  return store.at(slot).proof != 0 && (mime.starts_with("image/hei") || mime == "image/avif") &&
+         proof_of_picture(store, slot) == 0;
+}
+
 /// It differs from the id of the place, which an item that has moved away may still have.
 ItemId rejection_id(std::string_view folder, const std::string& path) {
   return item_id_of(folder, path + '/');
@@ -452,7 +459,9 @@ std::vector<std::pair<ItemId, KnownFile>> CatalogueMachine::known(const ScanScop
         KnownFile{entry.size, entry.mtime_ns, entry.inode, entry.disk, entry.id,
                   paths_hash({&store_.text(entry.art_path), 1}),
                   entry.lists ? paths_hash(entry.lists->subtitle_paths) : 0,
-                  has_unread_chapters(entry) ? 0 : entry.probe_version,
+                  has_unread_chapters(entry) || has_outdated_proof(store_, slot)
+                      ? 0
+                      : entry.probe_version,
                   entry.art_extension != TextId::empty && entry.art_path == TextId::empty, false,
                   entry.kind == ItemKind::video, entry.fingerprint, entry.proof != 0});
   }

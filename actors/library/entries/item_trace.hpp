@@ -21,7 +21,7 @@ namespace hearth::home {
 [[nodiscard]] ItemTrace trace_of(const CatalogueStore& store, Slot slot);
 
 /// Returns the hash of a photo's picture data. It is zero if none has been computed, and for
-/// formats such as HEIC, whose `proof` only repeats a part of the fingerprint.
+/// formats such as RAW, whose `proof` only repeats a part of the fingerprint.
 [[nodiscard]] std::uint32_t proof_of_picture(const CatalogueStore& store, Slot slot);
 
 /// What two items have in common: disk key (inode), content, path and names. The strongest evidence

@@ -7,8 +7,9 @@
 
 namespace hearth::home {
 
-/// A hash of `orientation`, and of all that is no metadata in a file of the format "jpg", "png" or
-/// "webp". It is zero for another format, and for a file whose parts do not add up.
+/// A hash of `orientation`, and of all that is no metadata in a JPEG, PNG, WebP, HEIF or AVIF file.
+/// It is zero for another format, and for a file of the first three whose parts do not add up. Such
+/// a HEIF or AVIF file is hashed whole.
 [[nodiscard]] std::uint32_t picture_hash(const ByteSource& file, std::string_view format,
                                          int orientation);
 
