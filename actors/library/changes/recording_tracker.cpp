@@ -20,8 +20,7 @@ namespace hearth::home {
 
 namespace {
 
-/// Returns the id under which lists show the item. It differs from `id` for an old id of a group,
-/// and for a cue track that also exists as a separate file.
+/// The id that lists show. It differs for a group's old id, and for a cue track that is a file too.
 ItemId listed_id_of(const ItemId& id, const LibraryItems& items) {
   if (const auto slot = items.store().find(id); slot != no_slot) {
     return items.store().at(items.index().folders().splits().listed_as(slot)).id;
@@ -46,6 +45,7 @@ bool is_described_alike(const CatalogueStore& known, Slot before, const Catalogu
          one.fingerprint == other.fingerprint && one.proof == other.proof &&
          one.name() == other.name() && known.text(one.directory) == store.text(other.directory) &&
          known.text(one.folder) == store.text(other.folder) &&
+         known.tag(before, "musicbrainz_albumid") == store.tag(after, "musicbrainz_albumid") &&
          work_of(known, LibraryScope::all(), one) == work_of(store, LibraryScope::all(), other);
 }
 

@@ -195,7 +195,11 @@ void Relinker::settle(const RelinkStep& step) {
 void Relinker::meet(const AccountId& account, const LibraryScope& scope) {
   const auto known = followers_.find(account);
   if (!account.is_zero() && (known == followers_.end() || known->second.scope != scope)) {
-    followers_.insert_or_assign(account, Follower{.scope = scope, .due = Due::all, .is_new = true});
+    Follower follower{.scope = scope, .due = Due::all, .is_new = true};
+    if (known != followers_.end()) {
+      follower.former_scope = known->second.former_scope.value_or(known->second.scope);
+    }
+    followers_.insert_or_assign(account, std::move(follower));
   }
 }
 
@@ -267,7 +271,46 @@ bool Relinker::follow_all(const AccountId& account, const RelinkStep& step, Work
   return !followers_.at(account).is_new || follow(account, step, budget);
 }
 
+bool Relinker::leave_former_scope(const AccountId& account, const RelinkStep& step,
+                                  WorkBudget& budget) {
+  auto& follower = followers_.at(account);
+  if (!follower.former_scope) {
+    return true;
+  }
+  auto albums = step.log.of(account).referenced();
+  std::erase_if(albums, [&](const ItemId& id) {
+    return !is_known_album(id, step.tracker.known().store()) ||
+           !step.log.of(account).marks().contains(id);
+  });
+  // If one of the folders has moved, its former path does not tell what the account saw.
+  if (std::ranges::any_of(follower.former_scope->places(), [&step](const LibraryPlace& place) {
+        return step.catalogue.store().find(place.folder, place.path) == no_slot;
+      })) {
+    albums.clear();
+  }
+  const LibraryView before(step.catalogue, *follower.former_scope);
+  const LibraryView after(step.catalogue, follower.scope);
+  if (!albums.empty() &&
+      !(step.index.prepare_groups(before, budget) && step.index.prepare_groups(after, budget))) {
+    return false;
+  }
+  follower.former_scope.reset();
+  Relinking relinking;
+  for (const auto& id : albums) {
+    if (const auto former = set_aside_rescoped_album(id, step.index.items(before),
+                                                     step.index.items(after), step.tracker.known());
+        !former.is_zero()) {
+      relinking.renamed.push_back({id, former});
+    }
+  }
+  relink(account, std::move(relinking), step);
+  return true;
+}
+
 bool Relinker::follow(const AccountId& account, const RelinkStep& step, WorkBudget& budget) {
+  if (!leave_former_scope(account, step, budget)) {
+    return false;
+  }
   const auto& store = step.catalogue.store();
   auto& follower = followers_.at(account);
   auto& queue = follower.queue;

@@ -64,8 +64,14 @@ class Relinker {
     std::vector<ItemId> queue = {};
     bool is_thorough = false;  ///< Seek missing files in the whole library, not just in changes.
     bool is_new = false;       ///< The first pass since the visible folders changed is unfinished.
+    /// The earlier folders, in which the ids of the account's marked albums still have their
+    /// meaning.
+    std::optional<LibraryScope> former_scope = {};
   };
 
+  /// Keeps marks from an album that has come under their id because the visible folders changed.
+  [[nodiscard]] bool leave_former_scope(const AccountId& account, const RelinkStep& step,
+                                        WorkBudget& budget);
   [[nodiscard]] bool follow(const AccountId& account, const RelinkStep& step, WorkBudget& budget);
 
   std::map<AccountId, Follower> followers_{{AccountId{}, {LibraryScope::all()}}};

@@ -81,21 +81,78 @@ std::vector<Slot> songs_beside(const StoredEntry& witness, const CatalogueStore&
   return songs;
 }
 
+/// Whether two songs state different releases or years.
+bool are_of_two_releases(const CatalogueStore& known, Slot song, const CatalogueStore& store,
+                         Slot other) {
+  const auto one_id = known.tag(song, "musicbrainz_albumid");
+  const auto other_id = store.tag(other, "musicbrainz_albumid");
+  if (!one_id.empty() && !other_id.empty()) {
+    return one_id != other_id;
+  }
+  const auto [earlier, later] = std::minmax(known.at(song).year, store.at(other).year);
+  return earlier != 0 && earlier != later;
+}
+
+/// Whether one of `files` is of another release than `song`, and has its folder and its number.
+bool has_rival_beside(const CatalogueStore& known, Slot song, const CatalogueStore& store,
+                      const std::vector<Slot>& files) {
+  const auto& own = known.at(song);
+  return std::ranges::any_of(files, [&](Slot slot) {
+    const auto& file = store.at(slot);
+    return own.track != 0 && own.track == file.track && own.id != file.id &&
+           disc_of(known, own) == disc_of(store, file) &&
+           album_folder(known, own) == album_folder(store, file) &&
+           are_of_two_releases(known, song, store, slot);
+  });
+}
+
+/// Whether one of `files` has the title of `song`, and its length apart from some silence.
+bool has_copy_of(const StoredEntry& song, const CatalogueStore& store,
+                 const std::vector<Slot>& files) {
+  constexpr std::uint64_t silence_ms_max = 5000;
+  return std::ranges::any_of(files, [&](Slot slot) {
+    const auto [shorter, longer] = std::minmax(song.duration_ms, store.at(slot).duration_ms);
+    return longer - shorter <= silence_ms_max &&
+           tag_key(store.at(slot).title()) == tag_key(song.title());
+  });
+}
+
+/// Stores the album `id` under a new id, by which its marks follow `song`, and returns that id.
+ItemId set_aside(const ItemId& id, const ItemId& song, KnownItems& known) {
+  const auto& described = known.store();
+  auto former = described.entry(described.find(id));
+  set_witness(former, {song, 0, witness_of(described.at(described.find(id))).replacements});
+  while (described.find(former.item.id) != no_slot) {
+    former.item.id = overwritten_id(former.item);
+  }
+  known.put(former);
+  return former.item.id;
+}
+
 /// If the album that was described as `before` is another one than `album`, which has its id now,
 /// returns a song that only the former has. Otherwise returns zero.
 ItemId song_of_displaced(const StoredEntry& before, const CatalogueStore& known, Slot album,
                          const LibraryItems& items) {
-  constexpr std::uint64_t silence_ms_max = 5000;
   const auto& store = items.store();
   const auto& now = items.groups().at(album);
-  const auto& witness = known.at(known.find(witness_of(before).file));
+  const auto& files = items.groups().files(album);
+  const auto witness_slot = known.find(witness_of(before).file);
+  const auto& witness = known.at(witness_slot);
   const auto has_file = [&](const auto& fits) {
-    return std::ranges::any_of(items.groups().files(album),
-                               [&](Slot file) { return fits(store.at(file)); });
+    return std::ranges::any_of(files, [&](Slot file) { return fits(store.at(file)); });
   };
   auto songs = songs_beside(witness, known);
+  const auto is_foreign = [&](Slot song) {
+    return are_of_two_releases(known, witness_slot, known, song);
+  };
+  const bool shares_folder = std::ranges::any_of(songs, [&](Slot song) {
+    return !is_foreign(song) && has_rival_beside(known, song, store, files);
+  });
+  if (shares_folder) {
+    std::erase_if(songs, is_foreign);
+  }
   const auto is_of_former = [&](const StoredEntry& file) {
-    return album_folder(store, file) == album_folder(known, witness) ||
+    return (!shares_folder && album_folder(store, file) == album_folder(known, witness)) ||
            std::ranges::count(songs, known.find(file.id)) != 0;
   };
   if (now.title.empty() || has_file(is_of_former)) {
@@ -117,12 +174,7 @@ ItemId song_of_displaced(const StoredEntry& before, const CatalogueStore& known,
   });
   // An album that has most of the deleted songs is a copy or a reissue.
   std::erase_if(songs, [&](Slot slot) {
-    const auto& song = known.at(slot);
-    return store.find(song.id) == no_slot && has_file([&](const StoredEntry& file) {
-             const auto [shorter, longer] = std::minmax(song.duration_ms, file.duration_ms);
-             return longer - shorter <= silence_ms_max &&
-                    tag_key(file.title()) == tag_key(song.title());
-           });
+    return store.find(known.at(slot).id) == no_slot && has_copy_of(known.at(slot), store, files);
   });
   if (!is_rival || 2 * songs.size() < count) {
     return {};
@@ -200,14 +252,38 @@ ItemId set_aside_displaced_album(const ItemId& id, const LibraryItems& items, Kn
   if (song.is_zero()) {
     return {};
   }
-  auto former = described.entry(described.find(id));
-  set_witness(former, {song, 0, witness_of(before).replacements});
-  while (described.find(former.item.id) != no_slot) {
-    former.item.id = overwritten_id(former.item);
-  }
-  known.put(former);
+  const auto former = set_aside(id, song, known);
   choose_witness(ref, items, known);
-  return former.item.id;
+  return former;
+}
+
+ItemId set_aside_rescoped_album(const ItemId& id, const LibraryItems& before,
+                                const LibraryItems& after, KnownItems& known) {
+  const auto& store = after.store();
+  const auto former = before.groups().find(id);
+  const auto album = after.groups().find(id);
+  if (former == no_slot || album == no_slot || after.groups().at(album).title.empty()) {
+    return {};
+  }
+  const auto& songs = before.groups().files(former);
+  const auto& files = after.groups().files(album);
+  const auto song = std::ranges::min(songs, {}, [&store](Slot slot) { return store.at(slot).id; });
+  const auto is_of_former = [&](Slot file) {
+    return after.groups().id_in_whole(file) == after.groups().id_in_whole(song) ||
+           before.groups().group_of(file) == former;
+  };
+  // If the former album is hidden now, a copy or a reissue of it takes its place.
+  const auto is_replaced = [&](Slot slot) {
+    return after.groups().group_of(slot) == no_slot && has_copy_of(store.at(slot), store, files);
+  };
+  if (std::ranges::any_of(files, is_of_former) ||
+      2 * std::ranges::count_if(songs, is_replaced) > std::ssize(songs)) {
+    return {};
+  }
+  if (known.store().find(store.at(song).id) == no_slot) {
+    known.put(store.entry(song));
+  }
+  return set_aside(id, store.at(song).id, known);
 }
 
 bool has_returned(const StoredEntry& described, const LibraryItems& items) {

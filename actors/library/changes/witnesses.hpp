@@ -24,6 +24,11 @@ void relink_witness(const Relink& relink, KnownItems& known);
 [[nodiscard]] ItemId set_aside_displaced_album(const ItemId& id, const LibraryItems& items,
                                                KnownItems& known);
 
+/// Likewise for one account, to which the known album `id` meant another album `before` its folders
+/// were changed than it does `after`.
+[[nodiscard]] ItemId set_aside_rescoped_album(const ItemId& id, const LibraryItems& before,
+                                              const LibraryItems& after, KnownItems& known);
+
 /// Whether the container with the saved metadata `described` exists again under its old id. It must
 /// hold its representative file, unless that file has been replaced: then any namesake counts.
 [[nodiscard]] bool has_returned(const StoredEntry& described, const LibraryItems& items);

@@ -32,7 +32,11 @@ Result<void> KnownItems::recover(const storage::LogReader& log, storage::StreamI
 
 void KnownItems::put(CatalogueEntry entry) {
   auto& details = entry.item.details;
-  std::erase_if(details.tags, [](const auto& tag) { return tag.first != recording_id_tag; });
+  // The release tells two albums in one folder apart. An imported item has no folder.
+  std::erase_if(details.tags, [&entry](const auto& tag) {
+    return tag.first != recording_id_tag &&
+           (tag.first != "musicbrainz_albumid" || entry.folder.empty());
+  });
   details.subtitles.clear();
   details.sounds.clear();
   details.picture_subtitles.clear();
