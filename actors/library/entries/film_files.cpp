@@ -6,6 +6,8 @@
 #include "actors/library/entries/tag_values.hpp"
 #include "actors/library/names/capture_dates.hpp"
 #include "actors/library/names/catalogue_order.hpp"
+#include "actors/library/names/film_names.hpp"
+#include "actors/library/names/legacy_text.hpp"
 #include "actors/library/names/text_folding.hpp"
 
 #include <algorithm>
@@ -63,8 +65,8 @@ std::tuple<std::uint32_t, std::uint32_t> episode_numbers(const StoredEntry& epis
 
 /// Returns what a series' id is hashed from: a database's name and id, or else the title and year.
 std::pair<std::string_view, std::string> series_name(const SeenSeries& series) {
-  if (!series.hidden.is_zero()) {
-    return {"{hidden}", to_text(series.hidden)};
+  if (!series.by_folder.is_zero()) {
+    return {"{hidden}", to_text(series.by_folder)};
   }
   const auto& ids = series.ids;
   for (const auto& [database, id] :
@@ -184,9 +186,16 @@ SeenSeries series_of(const CatalogueStore& store, const LibraryScope& scope,
   if (scope.contains(store.text(episode.folder), store.text(folder->path))) {
     return whole;
   }
-  if (const auto id = whole.id(); id != own.id()) {
-    own.hidden = id;
-  }
+  // An NFO file or a lookup may retitle the series, but neither is in the scope. Its folder's name
+  // gives an id that stays.
+  const auto& path = store.text(folder->path);
+  const auto named = read_series_name(
+      display_name(split_path(path.empty() ? store.text(episode.folder) : path).second));
+  const auto unless_own = [own_id = own.id()](const ItemId& id) {
+    return id == own_id ? ItemId{} : id;
+  };
+  own.hidden = unless_own(whole.id());
+  own.by_folder = unless_own(SeenSeries{named.title, named.year, nullptr, whole.ids}.id());
   return own;
 }
 

@@ -36,8 +36,10 @@ struct SeenSeries {
   const StoredSeries* folder = nullptr;  ///< The series' folder. Null if absent or not visible.
   WorkIds ids = {};                      ///< The database ids in the name of the series' folder.
   /// The id in the whole library, if the series' folder is not visible and names it differently.
-  /// It goes into `id`, so that two series stay apart although both show as "Season 1".
   ItemId hidden = {};
+  /// Likewise, but from that folder's name alone. It goes into `id`, so that two series stay apart
+  /// although their episodes both call them "Season 1".
+  ItemId by_folder = {};
 
   [[nodiscard]] ItemId id() const;
   [[nodiscard]] ItemId season_id(std::uint32_t season) const;

@@ -1,9 +1,12 @@
 #include "actors/library/indexes/film_groups.hpp"
 
 #include "actors/library/entries/film_files.hpp"
+#include "actors/library/names/film_names.hpp"
 
 #include <algorithm>
+#include <map>
 #include <string>
+#include <utility>
 
 namespace hearth::home {
 
@@ -55,6 +58,27 @@ void summarise_series(const CatalogueStore& store, const LibraryScope& scope,
     series.title = seen.title;
     series.year = seen.year;
     series.genre = seen.folder == nullptr ? TextId::empty : seen.folder->genre;
+  }
+}
+
+void number_nameless_series(const CatalogueStore& store, const LibraryScope& scope,
+                            std::deque<LibraryGroup>& groups, std::vector<Slot>& changed) {
+  std::map<std::string, std::map<ItemId, Slot>> by_title;
+  for (Slot slot = 0; slot < groups.size(); ++slot) {
+    if (const auto& group = groups[slot]; group.collection == Collection::series) {
+      const auto seen = series_of(store, scope, store.at(group.picture));
+      if (seen.folder == nullptr && read_season_name(seen.title)) {
+        by_title[std::string(seen.title)].emplace(group.id, slot);
+      }
+    }
+  }
+  for (const auto& [title, namesakes] : by_title) {
+    for (std::size_t number = 0; const auto& [id, slot] : namesakes) {
+      const auto shown = ++number == 1 ? title : title + " (" + std::to_string(number) + ')';
+      if (std::exchange(groups[slot].title, shown) != shown) {
+        changed.push_back(slot);
+      }
+    }
   }
 }
 

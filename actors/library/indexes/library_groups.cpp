@@ -209,6 +209,9 @@ std::vector<Slot> LibraryGroups::summarise(const CatalogueStore& store, const Li
       free_.push_back(slot);
     }
   }
+  if (!scope.is_all() && !changed.empty() && backlog() == 0) {
+    number_nameless_series(store, scope, groups_, changed);
+  }
   return changed;
 }
 

@@ -169,6 +169,12 @@ void FilmCards::add(const CatalogueStore& store, const LibraryScope& scope, Slot
       video.former_ids.insert(video.former_ids.end(),
                               {series.id(), series.season_id(facts.season)});
     }
+    if (series.hidden != series.by_folder) {  // Releases up to 0.10 derived the ids from `hidden`.
+      auto former = series;
+      former.by_folder = series.hidden;
+      video.former_ids.insert(video.former_ids.end(),
+                              {former.id(), former.season_id(facts.season)});
+    }
     if (has_lookalike_punctuation(series.title)) {
       const auto exact = series.exact_ids(facts.season);
       video.former_ids.insert(video.former_ids.end(), {exact.first, exact.second});
