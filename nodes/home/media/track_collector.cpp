@@ -7,7 +7,9 @@
 #include "nodes/home/media/reply_deadline.hpp"
 
 #include <algorithm>
+#include <cstdint>
 #include <fmt/format.h>
+#include <map>
 #include <utility>
 
 namespace hearth::media {
@@ -15,6 +17,9 @@ namespace hearth::media {
 namespace {
 
 constexpr Millis batch_time{300};
+/// Only the photos of one batch can be put in order of time, so a slide show waits this much
+/// longer.
+constexpr Millis slides_extra_time{2000};
 constexpr std::size_t collected_pages_max = 20'000;
 /// So many photos are enough to tell a slide show from the scans of a booklet.
 constexpr std::size_t deciding_photos = 500;
@@ -60,6 +65,27 @@ home::ListForm form_to_read(const home::Item& list, std::optional<home::ItemKind
   }
   return {kind ? home::kind_bit(*kind) | home::kind_bit(home::ItemKind::container)
                : home::all_but_photos};
+}
+
+/// Merges the files of several folders by time, such as those of a trip with a folder for each
+/// camera. Each folder keeps its own order, and folders without any date come last.
+void merge_by_time(std::vector<home::Item>& files) {
+  std::map<ItemId, std::int64_t> reached_s;
+  for (const auto& file : files) {
+    if (file.taken_at_s) {
+      reached_s.emplace(file.parent, *file.taken_at_s);
+    }
+  }
+  std::multimap<std::int64_t, home::Item> merged;
+  for (auto& file : files) {
+    auto& time_s = reached_s.try_emplace(file.parent, INT64_MAX).first->second;
+    time_s = std::max(time_s, file.taken_at_s.value_or(time_s));
+    merged.emplace(time_s, std::move(file));
+  }
+  files.clear();
+  for (auto& [time_s, file] : merged) {
+    files.push_back(std::move(file));
+  }
 }
 
 /// How many of the tracks before the first to play stay in a queue that is too long.
@@ -195,7 +221,10 @@ void TrackCollector::walk() {
     deliver(true);
     return;
   }
-  if (!batch_.tracks.empty() && http::EventLoop::now() >= batch_due_) {
+  if (const auto now = http::EventLoop::now();
+      !batch_.tracks.empty() && now >= batch_due_ &&
+      (doubtful_photos_ == 0 || now - batch_due_ >= slides_extra_time ||
+       !is_slide_show(root_, batch_.tracks))) {
     deliver(false);
     return;
   }
@@ -328,6 +357,10 @@ void TrackCollector::deliver(bool is_last) {
     std::erase_if(batch.tracks, [this](const home::Item& file) {
       return file.kind == home::ItemKind::image && shows_photos_ == false;
     });
+    if (shows_photos_ == true && root_.collection == home::Collection::folder &&
+        wish_.sort.empty()) {
+      merge_by_time(batch.tracks);
+    }
     if (const auto found = find_start(wish_, root_, batch); !found) {
       reply(found.error());
       return;

@@ -8,7 +8,9 @@ import unittest
 from access.link_model_disk import exif
 from cluster import wait_for
 from ffmpeg_tools import make
-from library.personal.works_site import WorksSite
+from library.catalogue.heif_bytes import HEVC
+from library.catalogue.media_bytes import heic_from, tiff
+from library.personal.works_site import RECORDING, WorksSite
 
 
 class IdentitySite(WorksSite):
@@ -66,6 +68,21 @@ class VideosTest(IdentitySite):
         series = self.limit_ben(*seasons)("views/series")["items"]
         self.assertCountEqual([each["episodeCount"] for each in series], [2, 1])
         self.assertNotRegex(str(series), "Quay|Reef")
+
+    def test_such_series_have_two_titles_and_ids_that_hidden_files_do_not_change(self):
+        seasons = ("Quay/Season 01", "Reef/Season 01")
+        self.add(*(f"{each}/S01E01.mkv" for each in seasons))
+        (self.music / "Reef/tvshow.nfo").write_text("<tvshow><title>Coral</title></tvshow>")
+        self.pc.rescan()
+        as_ben = self.limit_ben(*seasons)
+
+        def titles():
+            return {each["id"]: each["title"] for each in as_ben("views/series")["items"]}
+
+        before = titles()
+        self.assertCountEqual(before.values(), ["Season 01", "Season 01 (2)"])
+        self.move("Reef/tvshow.nfo")
+        self.assertEqual(titles(), before)
 
     def test_an_export_keeps_the_place_in_a_series_whose_watched_episodes_were_deleted(self):
         paths = [f"TV/{title}/Season 1/S01E0{n}.mkv" for title in ("Quay", "Reef") for n in "123"]
@@ -140,6 +157,41 @@ class AlbumsTest(IdentitySite):
     def test_nor_for_a_limited_person(self):
         self.check_namesakes(is_limited=True, date=1999)
 
+    def test_nor_does_another_release_in_the_same_folder(self):
+        for number, name in enumerate(("Oslo", "Rome")):
+            for track in (1, 2):
+                self.write(f"Ann/{name}{track}.flac", title=f"{name}{track}", artist="Ann",
+                           album="Live", track=track,
+                           MUSICBRAINZ_ALBUMID=f"{RECORDING[:-1]}{number}")
+            self.pc.rescan(tiles=False)
+        self.mark(self.item("Ann/Oslo1.flac")["albumId"], "favourite")
+        self.mark(self.item("Ann/Rome2.flac")["id"], "plays")
+        for track in (1, 2):
+            (self.music / f"Ann/Oslo{track}.flac").rename(self.work / f"Oslo{track}.flac")
+        self.pc.rescan(tiles=False)
+        self.assertEqual(self.favourite_albums(self.as_owner), [])
+        for track in (1, 2):
+            (self.work / f"Oslo{track}.flac").rename(self.music / f"Ann/Oslo{track}.flac")
+        self.pc.rescan(tiles=False)
+        self.assertEqual(self.favourite_albums(self.as_owner), ["Oslo2"])
+
+    def test_a_childs_favourite_stays_with_its_album_whichever_folders_the_child_sees(self):
+        first = self.add_album("Oslo")
+        self.add_album("Rome")
+        self.mark(first, "rating", {"rating": 3})
+        as_ben = self.limit_ben("Ann/Rome")
+        as_ben("personal", {"marks": [{"id": first, "collection": "album", "favourite": True}]})
+        self.pc.up().settle()
+        for folder in ("Ann", "Ann/Oslo", "Ann/Rome", "Ann/Oslo", "Ann"):
+            as_ben = self.limit_ben(folder)
+            expected = [] if folder == "Ann/Oslo" else ["RomeThree"]
+            self.assertEqual(self.favourite_albums(as_ben), expected, folder)
+        self.move("Ann/Oslo", "Oslo")
+        as_ben = self.limit_ben("Oslo", "Ann")
+        as_ben("personal", {"marks": [{"id": first, "collection": "album", "favourite": True}]})
+        self.move("Oslo", "Bergen")
+        self.assertCountEqual(self.favourite_albums(as_ben), ["OsloThree", "RomeThree"])
+
 
 class PhotosTest(IdentitySite):
     def save(self, path, picture, day=None, keywords=0):
@@ -196,6 +248,33 @@ class PhotosTest(IdentitySite):
         self.save("Photos/Beach.jpg", 1, day=1, keywords=100)
         (self.music / "Photos/IMG_1.jpg").unlink()
         wait_for("the photo", lambda: self.listed() == ["Beach.jpg"] * 2)
+
+    def test_a_tagged_and_renamed_heic_photo_stays_and_another_inherits_nothing(self):
+        def save(name, colour, caption):
+            frame = make(self.work / f"{name}.mp4", [f"color={colour}:s=96x64:r=1:d=1"], HEVC)
+            tags = tiff({270: caption.encode(), 36867: b"2023:08:01 10:00:00"})
+            (self.music / f"{name}.heic").write_bytes(heic_from(frame.read_bytes(), tags))
+
+        save("IMG_1", "red", "Untitled")
+        self.pc.rescan()
+        self.mark(self.item("IMG_1.heic")["id"], "favourite")
+        self.album = self.playlist(self.item("IMG_1.heic"))
+        self.pc.rescan()
+        save("Beach", "red", "At the beach")
+        self.move("IMG_1.heic")
+        self.assertEqual(self.listed(), ["Beach.heic"] * 2)
+        save("Cliff", "blue", "At the beach")
+        self.move("Beach.heic")
+        self.assertEqual(self.listed(), [])
+
+    def test_a_slide_show_merges_the_folders_of_a_trip_by_time(self):
+        for day in (1, 2, 3, 4):
+            self.save(f"Trip/{'Phone' if day % 2 else 'Camera'}/IMG_{day}.jpg", day, day=day)
+        self.save("Trip/Aunt/Scan.jpg", 5)
+        self.pc.rescan()
+        queue = self.pc.call("GET", f"items/{self.item('Trip')['id']}/queue")["items"]
+        self.assertEqual([each["title"] for each in queue],
+                         ["IMG_1", "IMG_2", "IMG_3", "IMG_4", "Scan"])
 
     def test_another_picture_of_the_same_moment_and_size_inherits_nothing(self):
         self.choose("Photos/IMG_1.jpg")
