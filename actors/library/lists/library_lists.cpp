@@ -2,6 +2,7 @@
 
 #include "actors/library/entries/artwork.hpp"
 #include "actors/library/entries/cue_tracks.hpp"
+#include "actors/library/entries/film_files.hpp"
 #include "actors/library/entries/list_key.hpp"
 #include "actors/library/entries/music_tags.hpp"
 #include "actors/library/entries/tag_values.hpp"
@@ -69,10 +70,15 @@ std::string sibling_key(const CatalogueStore& store, Slot slot, bool by_track,
   return key.file_name(entry.name()).then(entry.id);
 }
 
-ListSource folder_source(const LibraryItems& items, const ItemId& folder, FolderOrder order) {
+/// With the view `recent` as its `subject`, a folder leaves out the videos of Live Photos as that
+/// does.
+ListSource folder_source(const LibraryItems& items, const ItemId& folder, FolderOrder order,
+                         const ItemId& subject = {}) {
   const auto& store = items.store();
-  auto source = items.index().entries(store, [&store, folder](Slot slot) {
-    return store.at(slot).parent == folder && !store.at(slot).is_playlist();
+  const bool lists_motion = subject != view_id(View::recent);
+  auto source = items.index().entries(store, [&store, folder, lists_motion](Slot slot) {
+    return store.at(slot).parent == folder && !store.at(slot).is_playlist() &&
+           (lists_motion || still_of(store, store.at(slot)) == no_slot);
   });
   // A folder also lists the alternative versions and later parts of films, which other lists hide.
   source.contains = [&store, &index = items.index(), folder, listed = source.contains](Ref ref) {
@@ -470,7 +476,7 @@ OpenList open_list(const LibraryItems& items, const ListChoice& choice) {
   } else {
     list.order = choice.order ? *choice.order
                               : items.index().folders().order(items.store(), view.scope(), id);
-    list.source = folder_source(items, items.store().parent_within(id), list.order);
+    list.source = folder_source(items, items.store().parent_within(id), list.order, choice.subject);
     list.name = std::string("by ") + static_cast<char>(list.order) + ' ';
   }
   list.name.append(to_text(id)).append(sort_name(choice.sort));

@@ -61,11 +61,12 @@ Result<ItemId> container_of(const http::Query& query, const http::PathValues& va
 /// Each of the flags is another way to write one value of `like`: see `home::like_of`.
 Result<ItemId> like_in(const http::Query& query) {
   HEARTH_TRY_VALUE(like, query.find("like") ? item_of(*query.find("like")) : ItemId{});
-  for (const auto& [name, view] :
-       {std::pair("music", home::View::songs), {"folders", home::View::photos}}) {
+  for (const auto& [name, view] : {std::pair("music", home::View::songs),
+                                   {"folders", home::View::photos},
+                                   {"stills", home::View::recent}}) {
     HEARTH_TRY_VALUE(is_set, flag_in(query, name));
     if (is_set && !std::exchange(like, home::view_id(view)).is_zero()) {
-      return Error{ErrorCode::value_invalid, "give only one of like, music and folders"};
+      return Error{ErrorCode::value_invalid, "give only one of like, music, folders and stills"};
     }
   }
   return like;
@@ -109,7 +110,10 @@ Result<home::BrowseItems> listing_of(const PageArguments& given, const http::Pat
   }
   const bool counts = given.query.find("offset").has_value();
   home::ListOptions options{offset.value(), sort.value(), counts, true};
-  home::set_like(options, like.value());
+  // "stills" is for folders, and a view would take it for its subject.
+  if (like.value() != home::view_id(home::View::recent) || !home::view_with_id(parent.value())) {
+    home::set_like(options, like.value());
+  }
   options.seed = seed.value();
   options.filter = filter.value();
   options.continues = view_name_in(given.query, values) == continue_name;

@@ -109,6 +109,25 @@ class UnchangedTripTest(TripSite):
             self.assertEqual(data[:2], b"\xff\xd8", name)
             self.assertFalse(tells_place(data), name)
 
+    def test_the_archive_of_an_album_has_the_video_of_a_live_photo_or_names_it(self):
+        photos = [self.child(name, self.folder)["id"] for name in ("Moving.jpg", "IMG_1.jpg")]
+        album = self.pc.call("POST", "playlists", {"name": "Live", "items": photos}, 201)
+        whole, hiding = (
+            unzipped(self.fetch(self.items_of(self.link(album, originals=each))[0]["zipUrl"]))
+            for each in (True, False)
+        )
+        names = ("01 - Moving.jpg", "02 - IMG_1.jpg", "02 - IMG_1.mov")
+        self.assertEqual(whole, {name: (self.trip / name[5:]).read_bytes() for name in names})
+        self.assertIn(b"IMG_1.mov", hiding.pop("Left out.txt"))
+        self.assertCountEqual(hiding, names[:2])
+
+    def test_a_folder_of_stills_lists_a_live_photo_once(self):
+        path = f"items?parent={self.folder['id']}&stills=true"
+        owners = self.pc.call("GET", path)["items"]
+        guests = json.loads(self.fetch(f"{self.link(self.folder, originals=True)}/{path}"))["items"]
+        for listed in (owners, guests):
+            self.assertCountEqual([each["fileName"] for each in listed], [*PHOTOS, "Waves.mp4"])
+
     def test_the_command_and_a_subsonic_app_hide_the_place(self):
         app = self.pc.call("POST", "app-passwords", {"name": "Car"}, 201)
         query = f"apiKey={app['password']}&v=1.16.1&c=t&f=json&id={self.folder['id']}"

@@ -90,6 +90,8 @@ async function askPage(listing: Listing, paging: Query): Promise<Page> {
     seed,
     music: isMusicView(listing) ? "true" : undefined,
     ...filter,
+    // A folder shows a Live Photo once. What is kept must match the digests of its plain list.
+    stills: route === "items" && listing.isFresh !== "bare" ? "true" : undefined,
     ...(words && { q: words, view }),
     ...paging,
   };
@@ -221,7 +223,11 @@ export async function fetchFiles(
   const atOnce = Math.min(most, 4);
   let cursor: string | undefined;
   do {
-    const { items, next } = await fetchPage(listing, { cursor, limit: most < 50 ? 50 : 500 });
+    const { items, next } = await fetchPage(listing, {
+      cursor,
+      limit: most < 50 ? 50 : 500,
+      stills: "false",
+    });
     for (let at = 0; at < items.length && files.length < most; at += atOnce) {
       files.push(...(await Promise.all(items.slice(at, at + atOnce).map(expand))).flat());
     }
