@@ -4,7 +4,9 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { test } from "node:test";
 import type { Locator } from "playwright-core";
+import type { Homes, Item } from "../src/api/types";
 import {
+  ask,
   button,
   desktop,
   find,
@@ -77,6 +79,42 @@ test("the viewer shows the whole time, and a caption across the screen", async (
   assert.ok((await boxOf(viewer.locator(".caption"))).width > 0.9 * small.width);
   await inspect(page, "viewer-caption");
   await button(viewer, "Close").click();
+});
+
+test("a slide show begins in the chosen month, although the page cannot scroll to it", async () => {
+  await page.setViewportSize(desktop);
+  await main.getByLabel("Go to a month").selectOption({ label: "October 2021" });
+  await button(main, "Slide show").click();
+  assert.equal(await viewer.locator(".title").innerText(), "IMG_0001");
+  await button(viewer, "Close").click();
+  await page.setViewportSize(small);
+});
+
+test("favourite photos are in order of time, whenever they were marked", async () => {
+  for (const title of ["DSC_0007", "IMG_0001", "IMG_9999"]) {
+    await button(main, title).click();
+    const saved = page.waitForResponse(/\/favourite/);
+    await button(viewer, /^Favourite/).click();
+    await saved;
+    await button(viewer, "Close").click();
+  }
+  await main.getByRole("link", { name: "Favourites" }).click();
+  await button(main, "Slide show").waitFor({ state: "detached" });
+  await button(main, "IMG_9999").waitFor();
+  await screenshot(page, "fit-favourites");
+  assert.deepEqual(
+    await main.locator(".tile").evaluateAll((all) => all.map((one) => one.ariaLabel)),
+    ["IMG_9999", "DSC_0007", "IMG_0001"],
+  );
+});
+
+test("a long heading gets the whole width of a phone", async () => {
+  const home = `homes/${(await ask<Homes>(page, "homes")).homes[0]?.id}`;
+  const name = "Symphony No. 9 in D minor, Op. 125, recorded live at the Festival Hall";
+  const { id } = await ask<Item>(page, `${home}/playlists`, "POST", { name, items: [] });
+  await go(page, `#/item/${id}`);
+  assert.ok((await boxOf(main.getByRole("heading", { name }))).width > 0.85 * small.width);
+  await ask(page, `${home}/playlists/${id}`, "DELETE");
 });
 
 test("the editor of a smart playlist can ask for audiobooks", async () => {

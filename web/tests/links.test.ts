@@ -1,7 +1,7 @@
 // The owner knows what a link gives, and decides about what it withholds.
 
 import assert from "node:assert/strict";
-import { appendFileSync, copyFileSync, readFileSync } from "node:fs";
+import { appendFileSync, copyFileSync, mkdirSync, readFileSync, renameSync } from "node:fs";
 import { test } from "node:test";
 import type { Homes, Item, Link, Page as Items, Scan } from "../src/api/types";
 import {
@@ -140,4 +140,46 @@ test("the start screen shows what a link withholds, and a tap allows only that",
   await button(page, "Share all of it").click();
   await page.getByText("Check the link to").waitFor({ state: "hidden" });
   assert.deepEqual(await bytesOf((await given(url))[1]), readFileSync(file));
+});
+
+test("only a link that may have photos is listed as hiding their place", async () => {
+  const { albumId } = await named("Dawn");
+  const { title } = await ask<Link>(page, `${home}/links`, "POST", { item: albumId });
+  const asked = page.waitForResponse((answer) => answer.url().includes(`items/${albumId}?`));
+  await go(page, "#/settings/links");
+  await asked;
+  const entry = (name: string) => page.getByRole("listitem").filter({ hasText: name });
+  await entry("Holiday").getByText("Hides where photos were taken").waitFor();
+  assert.doesNotMatch(await entry(title).innerText(), /Hides/);
+});
+
+const tiles = () => page.locator(".tile").evaluateAll((all) => all.map((one) => one.ariaLabel));
+const viewed = dialog.locator(".viewer-bar .title");
+
+test("a folder shows a Live Photo once, and the arrow keys outlast a tap on Live", async () => {
+  await go(page, `#/item/${(await named("Trip")).id}`);
+  await button(page, "IMG_1").click();
+  assert.equal((await tiles()).filter((name) => name?.startsWith("IMG_1")).length, 1);
+  await button(dialog, "Live").click();
+  await page.keyboard.press("ArrowLeft");
+  await viewed.getByText("Cliff").waitFor();
+  await page.keyboard.press("ArrowLeft");
+  await viewed.getByText("Bay").waitFor();
+  await button(dialog, "Close").click();
+});
+
+test("a heart on the video of a Live Photo is among the favourite photos", async () => {
+  const { items } = await ask<Items>(page, `${home}/items?parent=${(await named("Trip")).id}`);
+  const motion = items.find(({ role }) => role === "motion");
+  await ask(page, `${home}/items/${motion?.id}/favourite`, "PUT");
+  await go(page, "#/photos/favourites");
+  await button(page, /^IMG_1, Clip/).waitFor();
+});
+
+test("a folder of photos is listed with the name of its trip", async () => {
+  mkdirSync(`${site.media}/Trip/Day 1`);
+  renameSync(`${site.media}/Trip/Bay.jpg`, `${site.media}/Trip/Day 1/Bay.jpg`);
+  await rescan();
+  await go(page, "#/photos/folders");
+  await page.getByRole("link", { name: /^Day 1.*Trip/ }).waitFor();
 });

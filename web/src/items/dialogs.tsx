@@ -166,7 +166,7 @@ function growthOf({ kind, collection, rules }: Item): string | undefined {
 }
 
 /** A folder or a playlist may get its first photo after it was shared. */
-const mayHoldPhotos = (item: Item) =>
+export const mayHoldPhotos = (item: Item) =>
   isPhoto(item) || (item.kind === "container" && /^(playlist.*)?$/.test(item.collection ?? ""));
 
 /** Says so if a new link will not work for a friend elsewhere, and leads to where that is mended. */

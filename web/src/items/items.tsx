@@ -10,7 +10,7 @@ import {
 import { useEffect, useState } from "preact/hooks";
 import type { ComponentChildren } from "preact";
 import type { Item } from "../api/types";
-import { about, clock, timeLeft } from "../text/format";
+import { about, clock, facts, timeLeft } from "../text/format";
 import { playListed, playOne } from "../player/commands";
 import { current, isRemote } from "../player/output";
 import { attempt } from "../state/notices";
@@ -90,9 +90,10 @@ export function Words({ title, about }: { title: string; about?: string }) {
 
 const folderNames: Record<string, Promise<string>> = {};
 
-/** A photo without a date goes by its folder. */
-function useAbout(item: Item): string {
-  const id = (item.kind === "image" && !item.takenAt && item.parent) || "";
+/** A photo without a date goes by its folder. So does a folder of photos, such as "Day 1". */
+function useAbout({ item, list }: ItemProps): string {
+  const isOfPhotos = !!list.listing.filter?.folders;
+  const id = ((isOfPhotos || (item.kind === "image" && !item.takenAt)) && item.parent) || "";
   const [name, setName] = useState("");
   useEffect(() => {
     if (id)
@@ -101,6 +102,7 @@ function useAbout(item: Item): string {
         () => {},
       );
   }, [id]);
+  if (isOfPhotos) return facts(id && name, about(item));
   return item.isWaiting ? t("Waiting") : (id && name) || about(item);
 }
 
@@ -114,7 +116,7 @@ export function Row({ titleInSection, ...props }: ItemProps & { titleInSection?:
   const isLast = index + 1 === list.total;
   const playlist = ownPlaylist(within);
   const place = playlist && { playlist, index, isLast };
-  const caption = useAbout(item);
+  const caption = useAbout(props);
   const text = !album
     ? caption
     : timeLeft(item) || (item.artist === album.artist ? "" : item.artist);
@@ -145,7 +147,7 @@ export function Row({ titleInSection, ...props }: ItemProps & { titleInSection?:
 
 export function Card(props: ItemProps) {
   const { item } = props;
-  const caption = useAbout(item);
+  const caption = useAbout(props);
   return (
     <Opener {...props} class="card">
       <Cover item={item} size={320} isPoster={isFeature(item)} hasMarks />

@@ -96,6 +96,9 @@ function LinkMark({ item }: { item: Item }) {
   ) : null;
 }
 
+/** On a phone, more letters than these would take over three lines beside the cover. */
+const shortTitleMax = 45;
+
 interface HeroProps {
   item: Item;
   contents?: Contents;
@@ -119,7 +122,7 @@ function Hero({ item, contents, children }: HeroProps) {
   return (
     <div class={isFolder ? "hero small" : "hero"}>
       <Cover item={item} size={320} />
-      <div class="hero-words">
+      <div class={title.length > shortTitleMax ? "hero-words long" : "hero-words"}>
         {isFolder && !linkSecret ? <Trail folder={item} /> : <p class="about">{kindOf(item)}</p>}
         <h1 dir="auto">{title}</h1>
         {artist && <Artists item={item} />}

@@ -6,6 +6,7 @@ import type { Item } from "../api/types";
 import { Cover } from "../items/cover";
 import { EmptyList, Items, layouts, Tile, Words } from "../items/items";
 import { PhotoEditor } from "../items/photo_editor";
+import { byTime } from "../library/album_order";
 import { useLinked } from "../library/links";
 import { sequenceOf, useList } from "../library/paged_list";
 import { useFresh } from "../library/use_fresh";
@@ -83,12 +84,21 @@ function Tiles({ items }: { items: Item[] }) {
   );
 }
 
+/** A Live Photo's video with a heart of its own is a clip here, unless its photo is here too. */
+function photosAmong(marked: Item[]): Item[] {
+  const motions = new Set(marked.map(({ motionId }) => motionId));
+  return byTime(
+    marked
+      .map((item): Item => (item.role === "motion" ? { ...item, role: "clip" } : item))
+      .filter(({ id, missing }) => !missing && !motions.has(id))
+      .filter(({ kind, role }) => kind === "image" || role === "clip"),
+  );
+}
+
 function Favourites() {
   const home = homeId.value;
-  const isPhoto = ({ kind, role, missing }: Item) =>
-    !missing && (kind === "image" || role === "clip");
   const marked = useFresh(
-    async (isFresh) => (await fetchAll({ home, view: "favourites", isFresh })).filter(isPhoto),
+    async (isFresh) => photosAmong(await fetchAll({ home, view: "favourites", isFresh })),
     home,
   );
   return <Loaded of={marked}>{(items) => <Tiles items={items} />}</Loaded>;

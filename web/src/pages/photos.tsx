@@ -2,6 +2,7 @@
 
 import { mdiCast, mdiImage, mdiPlayBoxMultiple } from "@mdi/js";
 import { signal } from "@preact/signals";
+import type { RefObject } from "preact";
 import { useEffect, useMemo, useRef } from "preact/hooks";
 import { childrenOf, fetchAll } from "../requests/library";
 import type { Item } from "../api/types";
@@ -101,6 +102,26 @@ class Timeline implements Sequence {
   }
 }
 
+/** `here` gives the photo with which a slide show begins. */
+function usePlace(months: Item[], timeline: Timeline, handle: RefObject<VirtualHandle | null>) {
+  // One of the last months cannot be scrolled to the top, so it counts until the page is scrolled.
+  const chosen = useRef<{ id?: string; scrollY: number }>(undefined);
+  const jump = (at: string) => {
+    if (!at) return;
+    handle.current?.scrollToSection(Number(at));
+    chosen.current = { id: months[Number(at)]?.id, scrollY };
+  };
+  const lastShown = useRef(0);
+  const here = () => {
+    const at = months.findIndex(({ id }) => id === chosen.current?.id);
+    if (at >= 0 && chosen.current?.scrollY === scrollY)
+      return timeline.counts.slice(0, at + 1).reduce((sum, count) => sum + count) - 1;
+    // At the top, the newest month may have only a photo or two.
+    return timeline.startOfMonth(handle.current?.firstShown() || lastShown.current);
+  };
+  return { jump, here, lastShown };
+}
+
 function Months({ months }: { months: Item[] }) {
   const shape = months.map(({ id, childCount }) => `${id} ${childCount}`).join();
   const timeline = useMemo(() => new Timeline(months), [shape]);
@@ -108,10 +129,7 @@ function Months({ months }: { months: Item[] }) {
   const handle = useRef<VirtualHandle>(null);
   useEffect(() => timeline.refresh(), [revision.value]);
   const options = titles.map((title, at): [string, string] => [`${at}`, title]);
-  const jump = (at: string) => at && handle.current?.scrollToSection(Number(at));
-  const lastShown = useRef(0);
-  // At the top, the newest month may have only a photo or two.
-  const here = () => timeline.startOfMonth(handle.current?.firstShown() || lastShown.current);
+  const { jump, here, lastShown } = usePlace(months, timeline, handle);
   const playOn = async () => {
     const first = here();
     (await dialogs()).playOn(() => playSlides(timeline, first));

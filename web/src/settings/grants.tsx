@@ -1,13 +1,14 @@
 // Share links and app passwords: what has been given out, and how to take it back.
 
 import { mdiQrcode } from "@mdi/js";
+import type { ComponentChildren } from "preact";
 import { get, send } from "../requests/client";
-import { homePath } from "../requests/library";
+import { fetchItem, homePath } from "../requests/library";
 import type { AppPassword, AppPasswords, Link, Links, Login } from "../api/types";
 import { facts, madeUp, when } from "../text/format";
 import { lanOnlyNote, personNote, reachOf } from "../text/reach";
 import { useLoad } from "../ui/use_load";
-import { lifetimes, LinkDetails } from "../items/dialogs";
+import { lifetimes, LinkDetails, mayHoldPhotos } from "../items/dialogs";
 import { tell } from "../state/notices";
 import { LinkCheck } from "../pages/link_check";
 import { can, homeId, isAtLanAddress, signedIn } from "../state/session";
@@ -48,6 +49,26 @@ const titled = (link: Link): Link => ({
   title: madeUp(link.title, link.title.split(" ")[0]?.toLowerCase()),
 });
 
+/** Every link hides the place by default, but that says nothing about one to music or films. */
+function LinkEntry({ link, children }: { link: Link; children: ComponentChildren }) {
+  const hides = useLoad(
+    async () => link.originals === false && mayHoldPhotos(await fetchItem(homeId.value, link.item)),
+  );
+  return (
+    <Entry
+      title={link.title}
+      about={facts(
+        link.lost && !link.withheldCount && t("Shows nothing, because its item is gone"),
+        lanOnlyNote(link),
+        hides.value && t("Hides where photos were taken"),
+        link.expiresAt ? t("Until {time}", { time: when(link.expiresAt) }) : t("Does not expire"),
+      )}
+    >
+      {children}
+    </Entry>
+  );
+}
+
 export function LinksPage() {
   const path = `${homePath(homeId.value)}/links`;
   const links = useLoad(() => get<Links>(path));
@@ -64,16 +85,7 @@ export function LinksPage() {
       </Dialog>
     ));
   const entry = (link: Link) => (
-    <Entry
-      key={link.id}
-      title={link.title}
-      about={facts(
-        link.lost && !link.withheldCount && t("Shows nothing, because its item is gone"),
-        lanOnlyNote(link),
-        link.originals === false && t("Hides where photos were taken"),
-        link.expiresAt ? t("Until {time}", { time: when(link.expiresAt) }) : t("Does not expire"),
-      )}
-    >
+    <LinkEntry key={link.id} link={link}>
       <Button
         icon={mdiQrcode}
         label={t("Show the link to {title}", { title: link.title })}
@@ -86,7 +98,7 @@ export function LinksPage() {
         onDone={links.reload}
       />
       {link.needsCheck && <Button onClick={() => check(link)}>{t("Check its files")}</Button>}
-    </Entry>
+    </LinkEntry>
   );
   const none = isAtLanAddress()
     ? t("No links were made at this address.")

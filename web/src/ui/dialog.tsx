@@ -107,6 +107,13 @@ export function Dialog({ title, onKeyDown, children, ...rest }: DialogProps) {
   }, []);
   // Everything outside the topmost dialog is inert, so notices are shown in it.
   const isTopmost = useIsTopmost();
+  // When the control that has the focus is removed, keys go to the body.
+  useLayoutEffect(() => {
+    if (!onKeyDown || !isTopmost) return;
+    const takeStray = (event: KeyboardEvent) => event.target === document.body && onKeyDown(event);
+    document.body.addEventListener("keydown", takeStray);
+    return () => document.body.removeEventListener("keydown", takeStray);
+  });
   return (
     <dialog
       ref={element}
