@@ -68,6 +68,8 @@ test("a link fills in its invitation and names the service, but joins nothing", 
 test("it goes on to a server, and the phone stays signed in", async () => {
   await button(page, "Continue").click();
   await says(page, "hearth serve --public HOST --domain DOMAIN");
+  await page.reload();
+  await heading(page, "From anywhere");
   await inspect(page, "first-run-3");
   await button(page, "I have an invitation").click();
   await page.getByLabel("Invitation").fill(site.invitation);

@@ -2,8 +2,10 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { Homes, LoginInvitation } from "../src/api/types";
 import {
   asHome,
+  ask,
   button,
   confirm,
   find,
@@ -38,6 +40,23 @@ test("a QR code signs one browser in, once", async () => {
   await late.getByRole("alert").waitFor();
   await inspect(late, "sign-in-refused");
   await late.context().close();
+});
+
+test("a QR code stays while another device signs in", async () => {
+  await button(pc, "Show a QR code").click();
+  const code = pc.getByRole("textbox", { name: "Sign-in link" });
+  const shown = await code.inputValue();
+  const logins = `homes/${(await ask<Homes>(pc, "homes")).homes[0]?.id}/logins`;
+  const { url } = await ask<LoginInvitation>(pc, `${logins}/invitations`, "POST", {});
+  const other = await open(url, phone);
+  await other.getByLabel("Name of this device").fill("Other");
+  await button(other, "Sign in").click();
+  await other.getByRole("navigation", { name: "Main" }).waitFor();
+  await other.context().close();
+  await button(pc, "Revoke Other").click();
+  await confirm(pc, "Revoke");
+  await says(pc, "Other is revoked.");
+  assert.equal(await code.inputValue(), shown);
 });
 
 // family.test.ts approves a code and revokes its login at the LAN address.

@@ -1,6 +1,7 @@
 // The first run of a home, in four steps: folders, phones on this wifi, from anywhere, autostart.
 
 import { useLayoutEffect, useState } from "preact/hooks";
+import { stored } from "../browser/storage";
 import { send } from "../requests/client";
 import type { Setup } from "../api/types";
 import type { Load } from "../ui/use_load";
@@ -136,11 +137,14 @@ const steps = [
 
 type Place = 0 | 1 | 2 | 3;
 
+const placeKey = "first-run-place";
+
 /** Where a page that has just been loaded goes on. */
 function firstPlace(setup: Setup): Place {
   if (setup.folders.length === 0) return 0;
   if (linkedInvitation) return 1;
-  return isJoining(setup) || setup.join.recoveryKey ? 2 : 1;
+  if (isJoining(setup) || setup.join.recoveryKey) return 2;
+  return ([2, 3] as const).find((place) => `${place}` === stored.get(placeKey)) ?? 1;
 }
 
 function Steps({ setup, load, onDone }: { setup: Setup; load: Load<Setup>; onDone: () => void }) {
@@ -154,9 +158,16 @@ function Steps({ setup, load, onDone }: { setup: Setup; load: Load<Setup>; onDon
     document.querySelector("main")?.focus();
     scrollTo(0, 0);
   }, [shown, isRestoring]);
+  // A reload forgets an invitation's link, and with it the other order of the steps.
+  useLayoutEffect(
+    () => stored.set(placeKey, linkedInvitation && place < 3 ? "" : `${place}`),
+    [place],
+  );
   if (isRestoring) return <RestoreStep setup={setup} onBack={() => setRestoring(false)} />;
-  const finish = () =>
-    setup.remote ? finishRemotely() : send("POST", "/setup/finish").then(onDone);
+  const finish = () => {
+    stored.set(placeKey, "");
+    return setup.remote ? finishRemotely() : send("POST", "/setup/finish").then(onDone);
+  };
   const move = (by: number) => () => setPlace((place + by) as Place);
   const scan = home.value?.scan;
   return (

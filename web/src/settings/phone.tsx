@@ -91,7 +91,7 @@ export function HttpsStatus({ https }: { https: Load<Https> }) {
   return <Loaded of={https}>{status}</Loaded>;
 }
 
-/** A code signs in one browser. It is taken off the screen when one has come, or it has expired. */
+/** A code signs in one browser. It is taken off the screen when that has come, or it has expired. */
 export function Invitation({
   logins,
   isForLan,
@@ -110,21 +110,19 @@ export function Invitation({
   onUsed?: () => void;
 }) {
   const [isShown, setShown] = useState(isShownAtOnce);
-  const [known, setKnown] = useState(logins);
-  const newcomer = known && logins?.find(({ id }) => !known.some((old) => old.id === id));
-  useEffect(() => {
-    setKnown(logins);
-    if (!newcomer || !isShown) return;
-    tell(t("{name} is signed in.", { name: newcomer.name }));
+  const onSignedIn = ({ name }: Login) => {
+    tell(t("{name} is signed in.", { name }));
     setShown(false);
     onUsed?.();
-  }, [logins]);
+  };
   if (isShown && holder)
     return (
       <InvitationCode
         isForLan={isForLan}
         origin={origin}
         holder={holder}
+        logins={logins}
+        onSignedIn={onSignedIn}
         onExpired={() => setShown(false)}
       />
     );
@@ -139,9 +137,11 @@ function InvitationCode(props: {
   isForLan?: boolean;
   origin?: string;
   holder: Holder;
+  logins?: Login[];
+  onSignedIn: (login: Login) => void;
   onExpired: () => void;
 }) {
-  const { isForLan, origin, holder, onExpired } = props;
+  const { isForLan, origin, holder, logins, onSignedIn, onExpired } = props;
   const { person } = holder;
   const body = { lan: isForLan || undefined, ...holder };
   const invitation = useLoad(
@@ -153,6 +153,8 @@ function InvitationCode(props: {
     const timer = left > 0 ? setTimeout(onExpired, left) : undefined;
     return () => clearTimeout(timer);
   }, [invitation.value]);
+  const newcomer = logins?.find(({ createdBy }) => createdBy?.includes(invitation.value?.id ?? ""));
+  useEffect(() => newcomer && onSignedIn(newcomer), [newcomer?.id]);
   const moved = (url: string) => (origin ? url.replace(new URL(url).origin, origin) : url);
   return (
     <Loaded of={invitation}>
