@@ -1,6 +1,6 @@
 // Media over the home's wifi, for a browser at the public address.
 
-import { send, withQuery } from "../requests/client";
+import { send, withNearbyHint, withQuery } from "../requests/client";
 import { wifiOrigin } from "../requests/wifi";
 import { lanAddress, usesWifi } from "../state/preferences";
 import { fetchTicket, wifiObstacle } from "../state/wifi";
@@ -28,7 +28,9 @@ export function wifiReason(): string {
   if (wifiObstacle.value === "denied")
     return t("This site may not use the local network. Allow that in the browser's site settings.");
   return wifiObstacle.value
-    ? t("The home does not answer in this network, so this is probably not its wifi.")
+    ? withNearbyHint(
+        t("The home does not answer in this network, so this is probably not its wifi."),
+      )
     : t("Looking for the home in this network …");
 }
 
