@@ -4,7 +4,8 @@ import assert from "node:assert/strict";
 import { isDeepStrictEqual } from "node:util";
 import { until } from "./browser";
 import type { Facts, Shown } from "./devices_page";
-import { inBrowser, pages, readHome, readHomeQueue, readTv, type PageName } from "./devices_site";
+import { gone, inBrowser, pages, readHome, readHomeQueue, readTv } from "./devices_site";
+import type { PageName } from "./devices_site";
 import type { Phone } from "./kept_site";
 
 /** A queue or a film. What the rules leave open is undefined, until a player has shown it. */
@@ -20,6 +21,14 @@ export interface Playing extends Omit<Shown, "title" | "seconds" | "isHeard" | "
   place: { seconds: number; at: number };
 }
 
+export interface Change {
+  /** The fact that it sets, and the value that its own device shows meanwhile. */
+  fact?: string;
+  value?: string;
+  /** Has the model's home take it. Returns false if the home refuses. */
+  arrive: () => boolean;
+}
+
 export interface Device {
   name: string;
   browser: Phone;
@@ -27,8 +36,12 @@ export interface Device {
   shown: Facts;
   /** For each fact, the oldest of its versions that this device may still show. */
   oldest: Map<string, number>;
-  /** The changes that it has made offline, with the numbers of their steps. */
-  waiting: { fact: string; value: string; step: number }[];
+  /** The changes that it has made offline. */
+  waiting: Change[];
+  /** The step that made the first of them. */
+  lateStep?: string;
+  /** Its line drops just before the change of this step leaves. */
+  isDropping?: boolean;
   /** It has just opened its page, or it has had the time to learn everything. */
   mustKnow?: "page" | "all";
   queue?: Playing;
@@ -51,6 +64,8 @@ export interface Model {
   /** The tracks that were chosen last, which the home remembers. */
   chosen?: Pick<Playing, "sound" | "subtitles">;
   tv?: { playing: Playing; from: Device };
+  /** Each gives the faults in what only one topic knows of. */
+  checks: (() => Promise<string[]>)[];
 }
 
 export const isOnline = ({ browser }: Device): boolean => browser.line === "open";
@@ -62,21 +77,30 @@ export const atHome = ({ versions }: Model, fact: string): string | undefined =>
 export const playingOn = ({ tv }: Model, device: Device): Playing | undefined =>
   tv?.from === device ? tv.playing : (device.film ?? device.queue);
 
-/** Of two changes of one fact, the home keeps the one that was made later. */
-function deliver(model: Model, { fact, value, step }: Device["waiting"][number]): void {
-  const versions = model.versions.get(fact) ?? assert.fail(fact);
-  if (versions.every((version) => version.step < step)) versions.push({ value, step });
+export const versionsOf = ({ versions }: Model, fact: string) =>
+  versions.get(fact) ?? assert.fail(fact);
+
+/** What an edit of the playlist changes. */
+export const playlistFacts = ["name", "comment", "songs"].map((part) => `${part} of the playlist`);
+export const isOfPlaylist = (fact = ""): boolean => playlistFacts.includes(fact);
+
+/** The home gets a change at once, or when the line is back. */
+export function send(model: Model, device: Device, made: Change): void {
+  if (!isOnline(device) || device.isDropping) return void device.waiting.push(made);
+  assert.ok(made.arrive());
+  if (made.fact) device.oldest.set(made.fact, versionsOf(model, made.fact).length - 1);
 }
 
-export function change(model: Model, device: Device, fact: string, value: unknown): string {
-  const made = { fact, value: String(value), step: model.step };
-  if (isOnline(device)) {
-    deliver(model, made);
-    device.oldest.set(fact, (model.versions.get(fact)?.length ?? 0) - 1);
-  } else {
-    device.waiting.push(made);
-  }
-  return `${fact} = ${made.value}`;
+/** Of two changes of one fact, the home keeps the one that was made later. */
+export function change(model: Model, device: Device, fact: string, to: unknown): string {
+  const [value, versions, { step }] = [String(to), versionsOf(model, fact), model];
+  const arrive = () => {
+    if (atHome(model, fact) === gone) return false;
+    if (versions.every((version) => version.step < step)) versions.push({ value, step });
+    return true;
+  };
+  send(model, device, { fact, value, arrive });
+  return `${fact} = ${value}`;
 }
 
 /** Notes that `device` has used its own queue, which the home then keeps for the other one. */
@@ -86,9 +110,11 @@ export function save(model: Model, device: Device): void {
     model.saved = { queue: structuredClone(device.queue), from: device };
 }
 
-export function reconnect(model: Model, device: Device): void {
-  for (const made of device.waiting.splice(0)) deliver(model, made);
+/** Returns whether the home has refused a change. */
+export function reconnect(model: Model, device: Device): boolean {
+  const refused = device.waiting.splice(0).filter(({ arrive }) => !arrive());
   if (model.lastUsed === device) save(model, device);
+  return refused.length > 0;
 }
 
 /** A page shows this device's waiting changes, and else a version that is recent enough. */
@@ -103,7 +129,9 @@ function checkPage(model: Model, device: Device, hash: string, faults: string[])
     // What is kept for offline use may be older than anything that this seed has done.
     if (!own && !isOnline(device) && !oldest.has(fact)) continue;
     const from = mustKnow && isOnline(device) ? versions.length - 1 : (oldest.get(fact) ?? 0);
-    const allowed = own ? [own.value] : versions.slice(from);
+    // Only marks can be changed offline, so a playlist may show as it was until the line is back.
+    const former = !own || isOfPlaylist(fact) ? versions.slice(from) : [];
+    const allowed = own ? [own.value, ...former] : former;
     if (!allowed.includes(value))
       faults.push(`the ${name} shows ${fact} = ${value}, not ${allowed.join(" or ")}`);
     else if (!own) oldest.set(fact, from + allowed.indexOf(value));
@@ -112,6 +140,11 @@ function checkPage(model: Model, device: Device, hash: string, faults: string[])
 
 /** A screen shows whole seconds, and music moves to it with a lead of two. */
 const slackSeconds = 3;
+
+export function isAt({ seconds, at }: Playing["place"], shown = NaN): boolean {
+  const ahead = shown - seconds;
+  return ahead >= -slackSeconds && ahead <= slackSeconds + (Date.now() - at) / 1000;
+}
 
 /** Compares the parts that `shown` has. If all agree, the model learns those that it left open. */
 function differences(playing: Playing, shown: Omit<Shown, "facts">): string[] {
@@ -128,9 +161,7 @@ function differences(playing: Playing, shown: Omit<Shown, "facts">): string[] {
   });
   const current = expected.titles[expected.index ?? parts.index ?? 0];
   if (isHeard !== undefined && title !== current) found.push(`${title}, not ${current}`);
-  const ahead = (seconds ?? NaN) - place.seconds;
-  if (!(ahead >= -slackSeconds && ahead <= slackSeconds + (Date.now() - place.at) / 1000))
-    found.push(`the place ${seconds}, not ${place.seconds}`);
+  if (!isAt(place, seconds)) found.push(`the place ${seconds}, not ${place.seconds}`);
   if (found.length === 0) Object.assign(playing, parts, isOrder && { isDrawn: false });
   return found;
 }
@@ -196,15 +227,22 @@ async function checkHome(model: Model, faults: string[]): Promise<void> {
   faults.push(...found.map((one) => `the home's queue has ${one}`));
 }
 
+/** Waits until `look` finds no fault. */
+export async function agree(look: () => Promise<string[]>): Promise<void> {
+  let faults: string[] = [];
+  await until("all agree", async () => (faults = await look()).length === 0).catch((error: Error) =>
+    assert.fail(faults.join("; ") || error),
+  );
+}
+
 /** Waits until the home, the TV and `devices` agree with the model. No page polls meanwhile. */
 export async function check(model: Model, devices: Device[]): Promise<void> {
-  let faults: string[] = [];
-  await until("all agree", async () => {
+  await agree(async () => {
     const found: string[] = [];
     for (const device of devices) await checkBrowser(model, device, found);
     await Promise.all([checkTv(model, found), checkHome(model, found)]);
-    faults = found;
-    return found.length === 0;
-  }).catch((error: Error) => assert.fail(faults.join("; ") || error));
+    for (const look of model.checks) found.push(...(await look()));
+    return found;
+  });
   for (const device of devices) device.mustKnow = undefined;
 }

@@ -152,6 +152,10 @@ export async function open(hash: string): Promise<void> {
   }
 }
 
+export async function leave(hash: string): Promise<void> {
+  await found(() => location.hash !== hash);
+}
+
 const starsIn = (mark?: HTMLElement) => `${parseInt(mark?.ariaLabel ?? "0")}`;
 
 /** The marks of an album or a playlist, and the songs that the page lists. */
@@ -193,6 +197,40 @@ export async function seek(seconds: number): Promise<void> {
   bar.valueAsNumber = seconds;
   for (const name of ["input", "change"]) bar.dispatchEvent(new Event(name));
 }
+
+/** Waits until the player plays something other than `former`, and returns where it is. */
+export async function hear(former?: string) {
+  await found(() => first(".player-bar, .now-title"));
+  await openPlayer();
+  const title = () => textOf(first(".now-title .title"));
+  await found(() => first(".transport .is-playing") && title() !== former);
+  return { title: title(), seconds: seekBar()?.valueAsNumber };
+}
+
+/** Waits until the player has played beyond `seconds`. */
+export async function reach(seconds: number): Promise<void> {
+  await found(() => Number(seekBar()?.valueAsNumber) > seconds);
+}
+
+/** Dismisses the notice of a failure, and returns its text. */
+export function dismiss(): string | undefined {
+  const text = textOf(first(".notice.failed p"));
+  first(".notice.failed > :last-child")?.click();
+  return text;
+}
+
+const isSounding = () =>
+  all<HTMLMediaElement>("audio, video").some(
+    (one) => !one.paused && !one.muted && one.readyState > 2,
+  );
+
+/** What a link's page gives its guest. */
+export const readLink = () => ({
+  heading: textOf(all("main h1")[0]),
+  viewed: textOf(all(".viewer-bar .title")[0]),
+  dialogs: all("dialog[open]").length,
+  isHeard: isSounding(),
+});
 
 function tracksOf(kind: "Sound" | "Subtitles"): HTMLElement[] {
   const list = all("dialog fieldset").find((one) => textOf(one.firstElementChild) === kind);
@@ -239,8 +277,7 @@ async function readQueue(): Promise<Shown> {
 }
 
 export async function readPlayer(): Promise<Shown> {
-  const media = all<HTMLMediaElement>("audio, video");
-  const isHeard = media.some((one) => !one.paused && !one.muted && one.readyState > 2);
+  const isHeard = isSounding();
   if (!(await openPlayer())) return { isHeard };
   const shown = {
     isHeard,

@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { once } from "node:events";
 import { request, type IncomingMessage } from "node:http";
 import { text } from "node:stream/consumers";
+import type { Page } from "playwright-core";
 import type { Item, Page as Listed, Screen } from "../src/api/types";
 import { desktop, open, site } from "./browser";
 import type * as inPage from "./devices_page";
@@ -14,10 +15,11 @@ import { patienceMs } from "./suite";
 
 type InPage = typeof inPage;
 
-await call(`homes/${homeId}/persons`, "POST", {
-  name: "Kim",
-  folders: (await call<Listed>(`homes/${homeId}/items`)).items.map(({ id }) => id),
-});
+const folders = (await call<Listed>(`homes/${homeId}/items`)).items.map(({ id }) => id);
+export const addPerson = (name: string) =>
+  call(`homes/${homeId}/persons`, "POST", { name, folders });
+
+await addPerson("Kim");
 export const [phone, computer] = [await signedInPhone("Kim"), await signedInPhone("Kim")];
 
 const [cookie] = await computer.page.context().cookies();
@@ -29,7 +31,7 @@ const headers = {
 };
 
 /** Asks the home as Kim, past the proxy. */
-async function api<T = Item>(path: string, method = "GET", body?: object): Promise<T> {
+export async function api<T = Item>(path: string, method = "GET", body?: object): Promise<T> {
   const url = `http://127.0.0.1:${homePort}/api/v1/homes/${homeId}/${path}`;
   const asked = request(url, { method, headers }).end(JSON.stringify(body));
   const [answer] = (await once(asked, "response")) as [IncomingMessage];
@@ -38,37 +40,52 @@ async function api<T = Item>(path: string, method = "GET", body?: object): Promi
   return JSON.parse(told || "{}") as T;
 }
 
-const view = async (name: string) => (await api<Listed>(`views/${name}`)).items;
+export const view = async (name: string) => (await api<Listed>(`views/${name}`)).items;
 
 const [meadow, harbour] = [await named("Meadow"), await named("Harbour")];
 export const film = await named("Salt");
-export const songs = await view("tracks");
-const playlist = await api("playlists", "POST", { name: "Morning" });
+export const book = await named("Voyage");
+export const songs = await view("tracks?music=true");
 
-/** The addresses of the pages that list songs. */
+/** The value of every fact of a deleted playlist. */
+export const gone = "gone";
+
+/** The addresses of the pages that list songs. `readHome` follows the playlist's. */
 export const pages = {
   Meadow: `#/item/${meadow.id}`,
   Harbour: `#/item/${harbour.id}`,
   Tracks: "#/tracks",
-  "the playlist": `#/item/${playlist.id}`,
+  "the playlist": "",
+  Voyage: `#/item/${book.id}`,
 };
 export type PageName = keyof typeof pages;
 
-await keepWhole(phone.page, meadow, harbour);
+await keepWhole(phone.page, meadow, harbour, book);
 await computer.page.setViewportSize(desktop);
-const script = pageScript("devices");
+export const script = pageScript("devices");
 for (const { page } of [phone, computer]) await page.addInitScript(script);
 
-/** A small window costs little to draw. */
-export const tv = await open(site.tv, { width: 320, height: 180 });
-await tv.locator("#code").waitFor();
-const code = await tv.innerText("#code");
-const screen = await call<Screen>("screens", "POST", { code, household: true, person: "Kim" });
-await tv.locator("#library").waitFor();
+/** Adds a TV of the household, and returns its page and what stops it. */
+export async function addTv(name: string, person: string): Promise<[Page, () => Promise<void>]> {
+  // A small window costs little to draw.
+  const page = await open(site.tv, { width: 320, height: 180 });
+  await page.locator("#code").waitFor();
+  const code = await page.innerText("#code");
+  const { id } = await call<Screen>("screens", "POST", { code, name, household: true, person });
+  const library = page.locator("#library");
+  await library.waitFor();
+  const stop = async () => {
+    if (await library.isHidden()) await call(`renderers/${id}/stop`, "POST");
+    await library.waitFor();
+  };
+  return [page, stop];
+}
+
+const [tv, stopTv] = await addTv("TV", "Kim");
 
 /** Calls a function of devices_page.ts. */
 export async function inBrowser<Name extends keyof InPage>(
-  { page }: Phone,
+  { page }: Pick<Phone, "page">,
   name: Name,
   ...values: Parameters<InPage[Name]>
 ): Promise<Awaited<ReturnType<InPage[Name]>>> {
@@ -83,10 +100,10 @@ export async function inBrowser<Name extends keyof InPage>(
   return result;
 }
 
-export const remoteKeys = { down: 40, ok: 13, back: 27, next: 176 };
+export const remoteKeys = { left: 37, right: 39, down: 40, ok: 13, back: 27, next: 176 };
 
-export const pressOnTv = (keyCode: number): Promise<unknown> =>
-  tv.evaluate((code) => dispatchEvent(new KeyboardEvent("keydown", { keyCode: code })), keyCode);
+export const pressOnTv = (keyCode: number, page = tv): Promise<unknown> =>
+  page.evaluate((code) => dispatchEvent(new KeyboardEvent("keydown", { keyCode: code })), keyCode);
 
 /** The key "down" opens the menu, and Back closes it. Without a menu, Back would stop the film. */
 export const chooseOnTv = (title: string, name: string): Promise<void> =>
@@ -103,8 +120,8 @@ export const chooseOnTv = (title: string, name: string): Promise<void> =>
   );
 
 /** A film's tracks are read in the menu, which is closed again. */
-export const readTv = (): Promise<Shown> =>
-  tv.evaluate(({ down, back }) => {
+export const readTv = (page = tv): Promise<Shown> =>
+  page.evaluate(({ down, back }) => {
     const text = (selector: string, root: ParentNode = document) =>
       root.querySelector(selector)?.textContent.replace(/[\u2068\u2069]/g, "");
     const media = document.querySelector("video") as HTMLVideoElement;
@@ -129,23 +146,29 @@ const childrenOf = async ({ id }: Item) => (await api<Listed>(`items?parent=${id
 const titlesOf = (items: Item[]) => items.map(({ title }) => title);
 
 export async function readHome(): Promise<Facts> {
-  const [tracks, albums, list, ...lists] = await Promise.all([
+  const [tracks, albums, [list], ...lists] = await Promise.all([
     view("tracks"),
     view("albums"),
-    api(`items/${playlist.id}`),
-    ...[meadow, harbour, playlist].map(childrenOf),
+    view("playlists"),
+    ...[meadow, harbour, book].map(childrenOf),
   ]);
+  if (list) pages["the playlist"] = `#/item/${list.id}`;
+  const left = tracks.filter(({ audiobook, positionMs }) => audiobook && positionMs);
+  const places = left.map(({ title, positionMs = 0 }) => `${title} ${positionMs / 1000}`);
   const facts: Facts = {
-    "name of the playlist": list.title,
-    "comment of the playlist": list.comment ?? "",
-    "heart of the playlist": `${!!list.favouriteAt}`,
+    "name of the playlist": list?.title ?? gone,
+    "comment of the playlist": list ? (list.comment ?? "") : gone,
+    "heart of the playlist": list ? `${!!list.favouriteAt}` : gone,
+    "songs of the playlist": list ? titlesOf(await childrenOf(list)).join(" ") : gone,
+    "songs of Tracks": titlesOf(tracks.filter(({ audiobook }) => !audiobook)).join(" "),
+    "place in the book": places.join(" and "),
   };
   for (const { title, rating = 0, favouriteAt } of [...tracks, ...albums]) {
     facts[`stars of ${title}`] = `${rating}`;
     facts[`heart of ${title}`] = `${!!favouriteAt}`;
   }
-  for (const [at, name] of ["Meadow", "Harbour", "the playlist", "Tracks"].entries())
-    facts[`songs of ${name}`] = titlesOf(lists[at] ?? tracks).join(" ");
+  for (const [at, name] of ["Meadow", "Harbour", "Voyage"].entries())
+    facts[`songs of ${name}`] = titlesOf(lists[at] ?? []).join(" ");
   return facts;
 }
 
@@ -160,8 +183,8 @@ export const readFilmPlace = async (): Promise<number> =>
 /** Gives the home and the TV the state with which every seed begins. */
 export async function furnish(): Promise<void> {
   const idOf = (title: string) => songs.find((one) => one.title === title)?.id ?? assert.fail();
-  if (await tv.locator("#library").isHidden()) await call(`renderers/${screen.id}/stop`, "POST");
-  await tv.locator("#library").waitFor();
+  await stopTv();
+  const [playlist = await api("playlists", "POST", { name: "Morning" })] = await view("playlists");
   const all = [...(await view("tracks")), ...(await view("albums")), playlist];
   await Promise.all([
     ...all.flatMap(({ id, rating }) =>
@@ -171,6 +194,7 @@ export async function furnish(): Promise<void> {
     api(`playlists/${playlist.id}`, "PATCH", { name: "Morning", comment: "" }),
     api(`playlists/${playlist.id}/items`, "PUT", { items: ["Gull", "Fern", "Daisy"].map(idOf) }),
     api(`items/${film.id}/position`, "PUT", { positionMs: 0 }),
+    api(`items/${book.id}/watched`, "DELETE"),
     api("languages", "PUT", {}),
     api("queue", "PUT", {
       items: ["Buoy", "Gull", "Anchor"].map(idOf),

@@ -5,27 +5,53 @@ import {
   change,
   isOnline,
   playingOn,
+  playlistFacts,
   save,
+  send,
+  versionsOf,
   type Device,
   type Model,
   type Playing,
 } from "./devices_model";
-import { chooseOnTv, film, inBrowser, pages, pressOnTv, remoteKeys, songs } from "./devices_site";
-import type { PageName } from "./devices_site";
-import { pick } from "./seeds";
+import { chooseOnTv, film, gone, inBrowser, pages, pressOnTv } from "./devices_site";
+import { phone, remoteKeys, songs, type PageName } from "./devices_site";
+import { draw, pick } from "./seeds";
 
 /** It may return some words for the story of a failure. */
 export type Deed = () => Promise<string | void>;
 /** Gives the deed, if that is possible now. */
 export type Step = (model: Model, device: Device) => Deed | false;
 
-const tap = ({ browser }: Device, label: string, within = "*") =>
+export interface Topic {
+  steps: Record<string, Step>;
+  /** The pages that the devices may open. */
+  pages: PageName[];
+  plays?: boolean;
+  /** Whether a seed may add it to another topic of that kind. */
+  mixes?: boolean;
+  /** Prepares the home, before any page opens. */
+  furnish?: () => Promise<unknown>;
+  /** Gives the faults in what only this topic knows of. */
+  check?: (model: Model) => Promise<string[]>;
+}
+
+/** A topic with browsers of its own, which needs nothing of the model. */
+export interface Scene {
+  /** `reset` gives Kim's devices and data the state with which every seed begins. */
+  begin: (reset: () => Promise<unknown>) => Promise<void>;
+  /** By a sentence for the story. Each gives its deed, if that is possible now. */
+  steps: Record<string, () => Deed | false>;
+  check: () => Promise<string[]>;
+  end: () => Promise<unknown>;
+}
+
+export const tap = ({ browser }: Device, label: string, within = "*") =>
   inBrowser(browser, "tap", label, within);
-const choose = ({ browser }: Device, title: string, label: string) =>
+export const choose = ({ browser }: Device, title: string, label: string) =>
   inBrowser(browser, "choose", title, label);
 
 const listedOn = ({ shown, page }: Device): string[] => shown[`songs of ${page}`]?.split(" ") ?? [];
-const placeAt = (seconds: number) => ({ seconds, at: Date.now() });
+export const placeAt = (seconds: number) => ({ seconds, at: Date.now() });
 
 /** The home says what a list holds when it is played or rearranged, so the page must be current. */
 const isCurrent = (model: Model, device: Device) =>
@@ -71,7 +97,26 @@ export const marks: Record<string, Step> = {
 };
 
 const entries = "songs of the playlist";
-const isAtPlaylist = (device: Device) => isOnline(device) && "name of the playlist" in device.shown;
+const isAtPlaylist = (device: Device) => isOnline(device) && device.page === "the playlist";
+export const hasPlaylist = (model: Model): boolean => atHome(model, entries) !== gone;
+
+/** A change that replaces all that the playlist holds is refused if it was edited since. */
+function ifUnedited(model: Model, replace: (step: number) => unknown): () => boolean {
+  const { step } = model;
+  return () => {
+    const versions = playlistFacts.flatMap((fact) => versionsOf(model, fact));
+    const isUnedited = versions.every((version) => version.step < step);
+    if (isUnedited) replace(step);
+    return isUnedited;
+  };
+}
+
+/** Gives the name, the comment, the songs and the heart their values, in this order. */
+function setPlaylist(model: Model, step: number, values: string[] = []): void {
+  for (const [at, fact] of [...playlistFacts, "heart of the playlist"].entries())
+    versionsOf(model, fact).push({ value: values[at] ?? gone, step });
+  for (const device of model.devices) if (device.page === "the playlist") device.page = undefined;
+}
 
 const editPlaylist =
   (choice: string, field: string): Step =>
@@ -96,7 +141,10 @@ const editEntry =
       const title = pick(titles.slice(1));
       await choose(device, title, choice);
       edit(titles, titles.indexOf(title));
-      return change(model, device, entries, titles.join(" "));
+      const value = titles.join(" ");
+      const arrive = ifUnedited(model, (step) => versionsOf(model, entries).push({ value, step }));
+      send(model, device, { fact: entries, value, arrive });
+      return `${entries} = ${value}`;
     });
 
 export const playlists: Record<string, Step> = {
@@ -106,25 +154,60 @@ export const playlists: Record<string, Step> = {
   "moves a song": editEntry("Move up", (all, at) => all.splice(at - 1, 0, ...all.splice(at, 1))),
   "removes a song": editEntry("Remove from playlist", (all, at) => all.splice(at, 1)),
   "adds a song"(model, device) {
-    const absent = listedOn(device).filter((one) => !atHome(model, entries)?.includes(one));
-    if (!isOnline(device) || absent.length === 0) return false;
+    const coming = model.devices.flatMap(({ waiting }) => waiting.map(({ value }) => value));
+    const held = [atHome(model, entries), ...coming].join();
+    const absent = listedOn(device).filter((one) => !held.includes(one));
+    if (!isOnline(device) || !hasPlaylist(model) || absent.length === 0) return false;
     return async () => {
-      const title = pick(absent);
+      const [title, { step }] = [pick(absent), model];
       await choose(device, title, "Add to playlist");
       await tap(device, ".*", "dialog .menu");
-      return change(model, device, entries, `${atHome(model, entries)} ${title}`);
+      const extended = () => `${atHome(model, entries)} ${title}`;
+      const value = extended();
+      // An addition applies, however late it is.
+      const arrive = () =>
+        hasPlaylist(model) && !!versionsOf(model, entries).push({ value: extended(), step });
+      send(model, device, { fact: entries, value, arrive });
+      return `${entries} = ${value}`;
     };
   },
+  // The app then goes back a page, which could be the player of a film. Few steps are possible
+  // without a playlist, so it is seldom deleted.
+  "deletes the playlist": (model, device) =>
+    isAtPlaylist(device) &&
+    model.lastWatcher === undefined &&
+    draw() < (device.browser === phone ? 0.7 : 0.1) &&
+    (async () => {
+      await tap(device, "More for .*", ".hero");
+      await tap(device, "Delete", ".menu");
+      await tap(device, "Delete", "dialog .primary");
+      await inBrowser(device.browser, "leave", pages["the playlist"]);
+      await openPage(device, "Meadow");
+      send(model, device, { arrive: ifUnedited(model, (step) => setPlaylist(model, step)) });
+    }),
+  // The model knows one playlist, so no change of the former one may be on its way.
+  "creates a playlist": (model, device) =>
+    !hasPlaylist(model) &&
+    isOnline(device) &&
+    model.devices.every(({ waiting }) => waiting.length === 0) &&
+    (async () => {
+      const { step } = model;
+      await openPage(device, "Harbour");
+      await choose(device, "Harbour", "Add to playlist");
+      await inBrowser(device.browser, "fill", "name", `Text${step}`);
+      const values = [`Text${step}`, "", `${atHome(model, "songs of Harbour")}`, "false"];
+      send(model, device, { arrive: () => (setPlaylist(model, step, values), true) });
+    }),
 };
 
 /** One person listens to one device at a time. Without a line, no TV can be told anything. */
-function mayPlay(model: Model, device: Device): boolean {
+export function mayPlay(model: Model, device: Device): boolean {
   if (model.tv) return model.tv.from === device && isOnline(device);
   return model.devices.every((one) => one === device || playingOn(model, one)?.isPaused !== false);
 }
 
 /** Makes `parts` a part of what the device's player controls, or all of it if `isNew`. */
-function play(model: Model, device: Device, parts: Partial<Playing>, isNew = false): void {
+export function play(model: Model, device: Device, parts: Partial<Playing>, isNew = false): void {
   const blank = { titles: [], index: 0, isShuffled: false, isPaused: false, place: placeAt(0) };
   const playing = { ...(isNew ? blank : playingOn(model, device)), ...parts } as Playing;
   if (playing.isFilm) model.lastWatcher = device;
@@ -135,7 +218,7 @@ function play(model: Model, device: Device, parts: Partial<Playing>, isNew = fal
 }
 
 /** A step that starts the page's list. Offline, only the albums are kept. */
-const onList =
+export const onList =
   (deed: (model: Model, device: Device, titles: string[]) => Promise<string | void>): Step =>
   (model, device) =>
     mayPlay(model, device) &&

@@ -57,6 +57,16 @@ class DevicesTest(ProxiedHomeTest):
                     "-metadata:s:a:0 language=eng -metadata:s:a:1 language=deu")
         for language in ("en", "fr"):
             film.with_suffix(f".{language}.srt").write_text("1\n00:00:00,000 --> 00:08:59,000\nS\n")
+        for number, title in enumerate(("Calm", "Storm", "Land"), 1):
+            make(self.media / f"Audiobooks/Voyage/{number}.flac", [SILENCE],
+                 f"-metadata title={title} -metadata album=Voyage -metadata artist=Bea "
+                 f"-metadata track={number}")
+        clip = "-t 240 -metadata creation_time=2023-08-01T10:00:00Z"
+        for name, options in (("Films/Pepper (2012)", ""), ("Trip/Waves", clip)):
+            make(self.media / f"{name}.mp4", ["color=red:s=64x36:r=1:d=540", SILENCE],
+                 f"{QUICK} -g 2 {options}")
+        for name, colour in (("Bay", "blue"), ("Cliff", "green")):
+            make(self.media / f"Trip/{name}.jpg", [f"color={colour}:s=96x64"], "-frames 1")
         self.run_in_browser("devices", tv="http://127.0.0.1:24378/tv")
 
 
