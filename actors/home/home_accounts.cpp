@@ -331,7 +331,7 @@ void HomeMachine::trust(const std::vector<TrustEvent>& events, HomeEffects& effe
     }
   }
   if (has_revoked) {
-    revocations_.note_devices(clock_.now(), effects.appends);
+    revocations_.note_devices(clock_.now(), effects);
   }
   if (trust_.chain().is_closed()) {  // also when it was so before the home started
     raise_alarm({ErrorCode::account_closed, "the account was deleted"}, effects);

@@ -146,6 +146,9 @@ HomeEffects HomeMachine::step(const HomeExternal& input, Instant now) {
     direct_.set(*addresses, effects.commands);
   } else if (const auto* opened = std::get_if<OpenDirect>(&input)) {
     on_direct(*opened, now, effects);
+  } else if (const auto* recorded = std::get_if<RevocationsRecorded>(&input)) {
+    revocations_.take(*recorded, effects);
+    repeat_revocations(effects);
   } else {
     pass_to_library(std::get<ScanInput>(input), now, effects);
   }

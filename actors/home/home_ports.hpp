@@ -2,6 +2,7 @@
 // What the home machine and its node say to each other: questions come in, answers and orders to
 // serve streams go out. What concerns the scanner is in the library's ports.
 
+#include "actors/home/revocation_port.hpp"
 #include "actors/library/entries/library_scope.hpp"
 #include "actors/library/entries/stream_source.hpp"
 #include "actors/library/library_ports.hpp"
@@ -74,7 +75,7 @@ struct ObjectRead {
 };
 
 using HomeExternal = std::variant<ScanInput, LocalQuestion, LocateStream, SetPublicUrl, ObjectRead,
-                                  SetDirectAddresses, OpenDirect>;
+                                  SetDirectAddresses, OpenDirect, RevocationsRecorded>;
 
 // ---- machine to node (commands) ----
 
@@ -157,6 +158,6 @@ struct ReadObject {
 using HomeCommand =
     std::variant<StartScan, ContinueScan, ServeStream, EndStreams, RaiseAlarm, LocalAnswer,
                  StreamLocated, ForgetFolder, LibraryNotice, ReadObject, SetDoor, RefuseDirect,
-                 link::ParkingWish, PersonalNotice>;
+                 link::ParkingWish, PersonalNotice, RecordRevocations>;
 
 }  // namespace hearth::home

@@ -25,24 +25,6 @@ namespace hearth::home {
 
 namespace {
 
-/// A request is scoped to a share link by giving the link's id as the only entry of its `within`
-/// filter. Returns that entry, which may also be a folder's id, or zero unless there is just one.
-GrantId sole_id(const std::vector<ItemId>& within) {
-  return within.size() == 1 ? within.front() : GrantId{};
-}
-
-GrantId sole_id(const LibraryQuestion& question) {
-  return std::visit(
-      [](const auto& each) {
-        if constexpr (requires { each.within; }) {
-          return sole_id(each.within);
-        } else {
-          return GrantId{};
-        }
-      },
-      question);
-}
-
 template <class Value>
 Result<LibraryAnswer> library_answer(Result<Value> value) {
   return value ? Result<LibraryAnswer>(std::move(value.value())) : value.error();
@@ -155,7 +137,9 @@ void HomeMachine::take(const Delivered& input, Instant now, HomeEffects& effects
       answer({input.from, input.role, input.session}, input.envelope, question, now, effects);
   wish_parking(now, effects);
   if (input.reply_to) {
-    effects.replies.push_back({*input.reply_to, std::move(result)});
+    revocations_.send(Reply{*input.reply_to, std::move(result)}, effects);
+  } else {
+    revocations_.send_nothing();
   }
 }
 
@@ -388,7 +372,7 @@ void HomeMachine::take(const LocalQuestion& input, Instant now, HomeEffects& eff
   if (answered && manages) {
     on_use(now, effects);  // An active home learns sooner that a grant's device was revoked.
   }
-  effects.commands.emplace_back(LocalAnswer{input.id, std::move(answered)});
+  revocations_.send(LocalAnswer{input.id, std::move(answered)}, effects);
 }
 
 void HomeMachine::take(const LocateStream& input, Instant now, HomeEffects& effects) {
@@ -407,13 +391,22 @@ Result<LibraryAnswer> HomeMachine::answer_caller(const AccessCaller& caller,
                                                  const LibraryQuestion& question, Instant now,
                                                  HomeEffects& effects) {
   const auto recorded = [&, first = effects.appends.size()](Result<LibraryAnswer> answered) {
-    const auto kept = answered ? revocations_.note(question, caller.personal_account(), first,
-                                                   clock_.now(), effects.appends)
-                               : Result<void>();
-    return kept ? std::move(answered) : Result<LibraryAnswer>(kept.error());
+    if (answered) {
+      revocations_.note(question, caller.personal_account(), first, clock_.now(), effects);
+    }
+    return answered;
   };
   if (const auto* manage = std::get_if<AccessQuestion>(&question)) {
+    const auto* person = manage->as<SetPerson>();
+    const auto persons_before = person != nullptr ? access_.persons().size() : 0;
     auto shown = access_.answer(*manage, caller, access_context(now), effects.appends);
+    if (person != nullptr && access_.persons().size() > persons_before) {
+      // The owner was not asked about a name without data, but the node may have a token for it.
+      const auto account = account_of_person(person->name);
+      if (library_->personal().log().of(account).is_empty()) {
+        effects.commands.emplace_back(PersonalNotice{PersonalNotice::Kind::erased, account});
+      }
+    }
     if (const auto* erasure = manage->as<ErasePerson>(); erasure != nullptr && shown) {
       const auto account = account_of_person(erasure->name);
       effects.commands.emplace_back(PersonalNotice{PersonalNotice::Kind::erased, account});

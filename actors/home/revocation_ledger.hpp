@@ -6,7 +6,10 @@
 #include "messages/home/access_commands.hpp"
 
 #include <cstddef>
+#include <cstdint>
+#include <map>
 #include <utility>
+#include <variant>
 #include <vector>
 
 namespace hearth::home {
@@ -14,38 +17,49 @@ namespace hearth::home {
 class GrantLog;
 class LibraryMachine;
 
-/// RevocationLedger writes what a home takes away to its `RevocationPort`, and repeats it in a log
-/// that lacks it: one that was restored, copied back, or could not be written. Each stream has a
-/// row for each revocation that it has applied. Call `recover`, and then the `repeat` functions.
+/// RevocationLedger has the node record what a home takes away, and repeats it in a log that lacks
+/// it: one that was restored, copied back, or could not be written. Each stream has a row for each
+/// revocation that it has applied. A revocation takes effect in its own step, and only its answer
+/// waits for the record. Call `recover`, and then the `repeat` functions.
 class RevocationLedger {
  public:
   using Appends = std::vector<storage::Append>;
-  /// Above so many subjects, the older half of the ended grants and removed history entries go.
-  static constexpr std::size_t subjects_max = 8192;
+  using Answer = std::variant<Reply, LocalAnswer>;
 
   explicit RevocationLedger(RevocationPort port) : port_(std::move(port)) {}
 
   [[nodiscard]] Result<void> recover(const storage::LogReader& log);
-  /// Ends and limits the grants. It adds none, so that a record cannot let anybody in.
-  void repeat_in(GrantLog& grants, Appends& appends) const;
-  /// Repeats everything but the revocations of devices, for which see `lacks_devices`.
-  void repeat(GrantLog& grants, LibraryMachine& library, Effects<HomeCommand>& effects) const;
+  /// Ends and limits the grants. It gives nothing, so that a record cannot let anybody in. Without
+  /// a `library`, it passes over the persons who have some folders both in the log and the record.
+  void repeat_in(GrantLog& grants, const LibraryMachine* library, Appends& appends) const;
+  /// Repeats everything but the revocations of devices, for which call `lacks_devices` first.
+  void repeat(GrantLog& grants, LibraryMachine& library, Effects<HomeCommand>& effects);
   /// Whether the log's history of the account may lack revoked devices or shares.
   [[nodiscard]] bool lacks_devices() const { return due_.contains(devices_subject); }
   [[nodiscard]] bool is_paused() const { return port_.is_paused(); }
 
   /// Records what a successful `question` of `account` has taken away with the appends from the
-  /// index `first` on. Errors: those of `RevocationPort::keep`.
-  [[nodiscard]] Result<void> note(const LibraryQuestion& question, const AccountId& account,
-                                  std::size_t first, WallTime now, Appends& appends);
-  void note_devices(WallTime now, Appends& appends);
+  /// index `first` on. Call `send` with its answer next.
+  void note(const LibraryQuestion& question, const AccountId& account, std::size_t first,
+            WallTime now, Effects<HomeCommand>& effects);
+  void note_devices(WallTime now, Effects<HomeCommand>& effects);
+  /// Sends `answer`, or holds it until the revocations of its question are recorded.
+  void send(Answer answer, Effects<HomeCommand>& effects);
+  /// Takes the place of `send` for a question whose asker wants no answer.
+  void send_nothing() { id_for_answer_ = 0; }
+  /// Sends the answer that has waited. What the node has found is left for `repeat`.
+  void take(const RevocationsRecorded& input, Effects<HomeCommand>& effects);
 
  private:
-  [[nodiscard]] Result<void> keep(Revocations news, WallTime now, Appends& appends);
-  void forget_oldest(Appends& appends);
+  /// Returns the id of the command, or 0 if there is nothing to record.
+  std::uint64_t record(Revocations news, Effects<HomeCommand>& effects);
+  Revocations merge(const Revocations& other, Appends& appends);
 
   RevocationPort port_;
-  Revocations due_;  ///< Those that the log lacked at the start.
+  Revocations due_;  ///< Those that the log lacks.
+  std::uint64_t id_last_ = 0;
+  std::uint64_t id_for_answer_ = 0;  ///< From `note` until `send`.
+  std::map<std::uint64_t, Answer> held_;
 };
 
 }  // namespace hearth::home

@@ -93,4 +93,20 @@ LibraryScope common_scope(const LibraryScope& one, const LibraryScope& other) {
   return LibraryScope(std::move(places));
 }
 
+GrantId sole_id(const std::vector<ItemId>& within) {
+  return within.size() == 1 ? within.front() : GrantId{};
+}
+
+GrantId sole_id(const LibraryQuestion& question) {
+  return std::visit(
+      [](const auto& each) {
+        if constexpr (requires { each.within; }) {
+          return sole_id(each.within);
+        } else {
+          return GrantId{};
+        }
+      },
+      question);
+}
+
 }  // namespace hearth::home

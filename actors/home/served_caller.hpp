@@ -30,4 +30,9 @@ namespace hearth::home {
 
 [[nodiscard]] LibraryScope common_scope(const LibraryScope& one, const LibraryScope& other);
 
+/// A request is scoped to a share link by giving the link's id as the only entry of its `within`
+/// filter. Returns that entry, which may also be a folder's id, or zero unless there is just one.
+[[nodiscard]] GrantId sole_id(const std::vector<ItemId>& within);
+[[nodiscard]] GrantId sole_id(const LibraryQuestion& question);
+
 }  // namespace hearth::home

@@ -312,17 +312,21 @@ std::vector<NodeActor> SimNode::actors(const std::shared_ptr<Life>& life) {
                                world_.limits.relay)};
     }
     case drill::Role::home: {
-      life->home = std::make_unique<SimHome>(network, timers, parts_.host, *parts_.media);
-      return {home_actor(
-          member,
-          {name(), parts_.media->roots(), world_.limits.library, world_.limits.offline_grace},
-          clock_,
-          {[alive](home::HomeCommand order) {
-             if (auto* same = alive()) {
-               same->home->order(std::move(order));
-             }
-           },
-           life->home->machine.spawned()})};
+      life->home =
+          std::make_unique<SimHome>(network, timers, parts_.host, *parts_.media, revocations_);
+      return {home_actor(member,
+                         {name(),
+                          parts_.media->roots(),
+                          world_.limits.library,
+                          world_.limits.offline_grace,
+                          {true, revocations_}},
+                         clock_,
+                         {[alive](home::HomeCommand order) {
+                            if (auto* same = alive()) {
+                              same->home->order(std::move(order));
+                            }
+                          },
+                          life->home->machine.spawned()})};
     }
     default: return client_actors(life);
   }

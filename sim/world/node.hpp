@@ -177,6 +177,7 @@ class SimNode final {
   NodeParts parts_;
   SimClock clock_;
   MovedBytes moved_;
+  home::Revocations revocations_;  ///< A home's record, which is on another disk than its log.
   std::shared_ptr<link::LinkCounters> counters_ = std::make_shared<link::LinkCounters>();
   ComparedClock compared_;
   std::unique_ptr<ListKeeper> lists_;

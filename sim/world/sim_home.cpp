@@ -18,6 +18,7 @@ using namespace std::chrono_literals;
 constexpr std::size_t batch_files = 50;
 constexpr std::chrono::nanoseconds look_time = 20us;  ///< At a file that did not change.
 constexpr std::chrono::nanoseconds probe_time = 2ms;
+constexpr std::chrono::nanoseconds record_time = 20ms;  ///< Four fsyncs.
 
 const home::KnownFile* find(const home::StartScan& order, const ItemId& id) {
   const auto at = std::lower_bound(
@@ -50,9 +51,11 @@ struct SimHome::Scan {
   std::vector<ItemId> seen;
 };
 
-SimHome::SimHome(Network& network, Timers& timers, HostId host, const Media& media)
+SimHome::SimHome(Network& network, Timers& timers, HostId host, const Media& media,
+                 home::Revocations& record)
     : timers_(timers),
       media_(media),
+      record_(record),
       pool_(std::make_unique<SimPool>(network, timers, host, Role::home)) {
   const auto& address = network.address_of(host);
   if (!address.empty()) {
@@ -165,6 +168,16 @@ void SimHome::on(const home::LocalAnswer& answer) {
 
 void SimHome::on(const home::StreamLocated& answer) {
   asked_.extract(answer.id).mapped()(answer);
+}
+
+/// A process that dies meanwhile leaves the record as it was.
+void SimHome::on(home::RecordRevocations order) {
+  timers_.after(record_time, [this, alive = std::weak_ptr(alive_), order = std::move(order)] {
+    if (!alive.expired()) {
+      home::merge_revocations(record_, order.news);
+      machine(home::RevocationsRecorded{order.id});
+    }
+  });
 }
 
 // ---- streams ----

@@ -24,8 +24,9 @@ class SimPool;
 /// One life of the process. Its end ends all that it does, at once.
 class SimHome final {
  public:
-  /// `media` and the others outlive it.
-  SimHome(Network& network, Timers& timers, HostId host, const Media& media);
+  /// `media`, the `record` of revocations and the others outlive it.
+  SimHome(Network& network, Timers& timers, HostId host, const Media& media,
+          home::Revocations& record);
   ~SimHome();
 
   /// Of the machine.
@@ -68,11 +69,13 @@ class SimHome final {
   void on(link::ParkingWish wish);
   void on(home::SetDoor order);
   void on(const home::RefuseDirect& order);
+  void on(home::RecordRevocations order);
   void on(const home::RaiseAlarm& /*order*/) {}
   void next_batch(Scan& scan);
 
   Timers& timers_;
   const Media& media_;
+  home::Revocations& record_;
   std::unique_ptr<SimPool> pool_;
   std::unique_ptr<SimDoor> door_;
   std::map<std::string, std::unique_ptr<Scan>> scans_;  ///< By media folder.

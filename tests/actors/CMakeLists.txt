@@ -16,6 +16,7 @@ hearth_test(actors
     actors/home/home_dormancy_test.cpp actors/home/home_guests_test.cpp
     actors/home/home_machine_test.cpp actors/home/home_nodes_test.cpp
     actors/home/home_parts_test.cpp actors/home/neighbourhood_test.cpp
+    actors/home/revocation_ledger_test.cpp
     actors/home/stream_sender_machine_test.cpp actors/home/super_peer_choice_test.cpp
     actors/library/catalogue/catalogue_machine_test.cpp
     actors/library/catalogue/library_machine_test.cpp

@@ -7,7 +7,7 @@
 #include "nodes/home/backup/disk_guard.hpp"
 #include "nodes/home/backup/home_files.hpp"
 #include "nodes/home/backup/lost_access.hpp"
-#include "nodes/home/backup/revocation_record.hpp"
+#include "nodes/home/backup/revocation_file.hpp"
 #include "nodes/home/roles/home_folder.hpp"
 
 #include <fmt/format.h>

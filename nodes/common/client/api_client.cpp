@@ -3,6 +3,8 @@
 #include "messages/base/names.hpp"
 #include "messages/base/text.hpp"
 #include "nodes/common/client/http_transfer.hpp"
+#include "nodes/common/support/program/exit_code.hpp"
+#include "nodes/common/support/text/terminal.hpp"
 #include "storage/input/bounded_json.hpp"
 
 #include <fmt/format.h>
@@ -93,6 +95,12 @@ Result<Json> ApiClient::send(const char* method, const std::string& path,
   const auto& [head, body] = answer.value();
   if (head.status / 100 != 2) {
     return error_of_problem(head.status, body);
+  }
+  if (!head.unrecorded.empty()) {
+    write_stderr(fmt::format(
+        "note: this has taken effect, but is not yet recorded in the home's {}. Check that disk: "
+        "until it answers, an older copy of the home could undo this.\n",
+        printable(head.unrecorded)));
   }
   auto json = head.status == 204 ? Json::object() : input::json_or_null<Json>(body);
   if (json.is_null()) {

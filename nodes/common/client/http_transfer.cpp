@@ -50,6 +50,8 @@ std::size_t take_header(const char* data, std::size_t size, std::size_t count, v
     head.status_line = line.substr(0, line.find('\r'));
   } else if (const auto etag = value_of(line, "etag"); !etag.empty()) {
     head.etag = etag;
+  } else if (const auto folders = value_of(line, "hearth-unrecorded"); !folders.empty()) {
+    head.unrecorded = folders;
   } else if (const auto length = value_of(line, "content-length"); !length.empty()) {
     std::uint64_t bytes = 0;
     std::from_chars(length.data(), length.data() + length.size(), bytes);

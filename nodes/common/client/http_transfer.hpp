@@ -19,6 +19,7 @@ struct TransferHead {
   std::optional<std::uint64_t> content_length;
   std::string status_line = {};
   std::uint64_t retry_after_s = 0;  ///< From Retry-After or X-RateLimit-Reset-In.
+  std::string unrecorded = {};      ///< From Hearth-Unrecorded.
 };
 
 struct TransferRequest {

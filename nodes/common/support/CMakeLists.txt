@@ -6,6 +6,7 @@ hearth_layer(node_support FOLDER nodes/common/support
     config/node_list_file.cpp config/repeated_flag.cpp
     config/toml_file.cpp
     files/data_folder.cpp files/file_watch.cpp files/files.cpp files/output_target.cpp
+    files/folder_mark.cpp
     files/spare_room.cpp files/temporary_folder.cpp files/text_file.cpp files/token_file.cpp
     monitoring/journal.cpp monitoring/logging.cpp monitoring/metrics.cpp
     monitoring/process_metrics.cpp monitoring/log_file.cpp files/folder_anchor.cpp
@@ -20,7 +21,7 @@ hearth_layer(node_support FOLDER nodes/common/support
     config/node_list_file.hpp config/repeated_flag.hpp
     config/toml_file.hpp
     files/data_folder.hpp files/file_watch.hpp files/files.hpp files/output_target.hpp
-    files/spare_room.hpp
+    files/folder_mark.hpp files/spare_room.hpp
     files/temporary_folder.hpp files/text_file.hpp files/token_file.hpp files/unique_fd.hpp
     monitoring/journal.hpp monitoring/logging.hpp monitoring/metrics.hpp
     monitoring/process_metrics.hpp monitoring/log_file.hpp files/folder_anchor.hpp

@@ -12,10 +12,10 @@ namespace hearth::gateway {
 /// header fields to that answer.
 class AmendedExchange final : public http::Exchange {
  public:
-  using Amend = void (*)(const http::Request&, http::Response&);
+  using Amend = std::function<void(const http::Request&, http::Response&)>;
 
   AmendedExchange(http::ExchangePtr inner, std::shared_ptr<void> owner, Amend amend)
-      : owner_(std::move(owner)), inner_(std::move(inner)), amend_(amend) {}
+      : owner_(std::move(owner)), inner_(std::move(inner)), amend_(std::move(amend)) {}
 
   [[nodiscard]] const http::Request& request() const override { return inner_->request(); }
   void respond(http::Response response) override {

@@ -6,6 +6,7 @@
 #include "nodes/common/http/router.hpp"
 #include "nodes/common/support/text/time_text.hpp"
 #include "nodes/home/api/account_routes.hpp"
+#include "nodes/home/api/amended_exchange.hpp"
 #include "nodes/home/api/api.hpp"
 #include "nodes/home/api/audience.hpp"
 #include "nodes/home/api/grant_front.hpp"
@@ -110,7 +111,7 @@ class ApiServer::Impl {
       return;
     }
     if (!options_.handle_tv_app || !options_.handle_tv_app(exchange)) {
-      front_.handle_public(exchange);
+      front_.handle_public(with_record_note(exchange));
     }
   }
 
@@ -166,6 +167,19 @@ class ApiServer::Impl {
     return answer;
   }
 
+  /// A revocation takes effect while a disk hangs or is away, and its answer then says so.
+  [[nodiscard]] http::ExchangePtr with_record_note(const http::ExchangePtr& exchange) const {
+    if (!options_.unrecorded || exchange->request().method == "GET") {
+      return exchange;
+    }
+    const auto amend = [this, since = steady_now()](const auto& /*request*/, auto& response) {
+      if (const auto folders = options_.unrecorded(since); !folders.empty()) {
+        response.fields.set("hearth-unrecorded", folders);
+      }
+    };
+    return std::make_shared<AmendedExchange>(exchange, nullptr, amend);
+  }
+
   void handle(const http::ExchangePtr& exchange, const Access& access) {
     if (page::serve_manual(exchange) || front_.handle_link_or_app(exchange)) {
       return;
@@ -175,7 +189,7 @@ class ApiServer::Impl {
                          : is_page_file(request.path) ? access.judge_page_file(request)
                                                       : access.judge(request);
     if (verdict == AccessVerdict::allowed) {
-      router_.handle(exchange);
+      router_.handle(with_record_note(exchange));
       return;
     }
     if (options_.observer.refused) {

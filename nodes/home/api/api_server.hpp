@@ -41,6 +41,8 @@ struct ApiOptions {
   std::function<bool(const http::ExchangePtr&)> handle_tv_app = {};
   NodeId home = {};  ///< Tells the home's own logins at the LAN address from those of another.
   FindPath find_path = {};
+  /// Names the folders whose record lacks a revocation that was made after `since`.
+  std::function<std::string(Instant since)> unrecorded = {};
 };
 
 /// Whom a home's address in its own network serves.

@@ -15,6 +15,10 @@ namespace hearth::backup {
 
 namespace fs = std::filesystem;
 
+std::string folder_name_of(const NodeId& home) {
+  return "home-" + to_text(home).substr(0, 16);
+}
+
 fs::path backup_folder(const fs::path& data) {
   const auto chosen = choice_or_fallback(data / backup_folder_file);
   return chosen.empty() ? data / "backups" : fs::path(chosen);
@@ -23,7 +27,7 @@ fs::path backup_folder(const fs::path& data) {
 Result<void> choose_backup_folder(const fs::path& data, const fs::path& chosen,
                                   const NodeId& home) {
   const bool is_default = chosen / "" == data / "backups" / "";
-  const auto own = is_default ? data / "backups" : chosen / ("home-" + to_text(home).substr(0, 16));
+  const auto own = is_default ? data / "backups" : chosen / folder_name_of(home);
   if (chosen.empty() || (own == backup_folder(data) && read_choice(data / backup_folder_file))) {
     return {};
   }

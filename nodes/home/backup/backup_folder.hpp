@@ -18,6 +18,9 @@ inline constexpr const char* manual_prefix = "manual-";
 /// Starts the name of a backup that follows a revocation. Only the last two are kept.
 inline constexpr const char* revocation_prefix = "revocation-";
 
+/// The name of the home's own folder below a chosen backup folder.
+[[nodiscard]] std::string folder_name_of(const NodeId& home);
+
 /// The folder that new backups go to.
 [[nodiscard]] std::filesystem::path backup_folder(const std::filesystem::path& data);
 

@@ -2,7 +2,7 @@
 
 #include "messages/base/result.hpp"
 #include "nodes/common/support/files/data_folder.hpp"
-#include "nodes/home/backup/folder_mark.hpp"
+#include "nodes/common/support/files/folder_mark.hpp"
 #include "nodes/home/backup/home_log.hpp"
 
 #include <fmt/format.h>

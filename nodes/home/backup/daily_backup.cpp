@@ -7,7 +7,7 @@
 #include "nodes/home/backup/backup_folder.hpp"
 #include "nodes/home/backup/create_backup.hpp"
 #include "nodes/home/backup/disk_guard.hpp"
-#include "nodes/home/backup/revocation_record.hpp"
+#include "nodes/home/backup/revocation_file.hpp"
 #include "storage/rocks_event_log.hpp"
 
 #include <algorithm>
@@ -43,9 +43,12 @@ bool has_unsaved_revocation(const fs::path& data) {
   const auto listed = list_backups({backup_folder(data)});
   const auto newest = listed.empty() ? std::nullopt : listed.front().header;
   const auto revoked = read_revocations(data).value_or(RevocationFile{});
-  return newest && std::ranges::any_of(revoked.entries, [&newest](const auto& each) {
-           return WallTime(Millis(each.second.at_ms)) > newest->made_at;
-         });
+  const auto is_unsaved = [&newest](const auto& each) {
+    return !home::is_history_entry(each.first) &&
+           WallTime(Millis(each.second.at_ms)) > newest->made_at;
+  };
+  return newest && (std::ranges::any_of(revoked.entries, is_unsaved) ||
+                    std::ranges::any_of(revoked.choices, is_unsaved));
 }
 
 std::string backup_problem(const Error& error) {
@@ -80,7 +83,7 @@ void DailyBackup::on_scan_finished() {
 
 void DailyBackup::on_revocation() {
   const std::lock_guard lock(mutex_);
-  is_copy_due_ = true;
+  has_revoked_ = true;
   revocation_due_ = std::min(revocation_due_, steady_now() + revocation_delay);
   changed_.notify_all();
 }
@@ -154,12 +157,11 @@ void DailyBackup::run(const std::stop_token& stop) {
   {
     std::unique_lock lock(mutex_);
     changed_.wait_for(lock, stop, scan_patience,
-                      [this] { return has_scanned_ || is_asked_ || is_copy_due_; });
+                      [this] { return has_scanned_ || is_asked_ || has_revoked_; });
   }
   auto retry_pause = clock_check_period;
   for (Millis rest{0}; pause(rest, stop);) {
     rest = clock_check_period;
-    copy_revocations();
     const auto prefix = begin_if_due();
     if (!prefix) {
       continue;
@@ -179,25 +181,13 @@ void DailyBackup::run(const std::stop_token& stop) {
     rest = outcome ? rest : retry_pause;
     retry_pause = outcome ? clock_check_period : std::min(2 * retry_pause, retry_pause_max);
   }
-  copy_revocations();
-}
-
-/// A restore reads the file beside its backup, so that an older backup learns of later revocations.
-void DailyBackup::copy_revocations() {
-  if (const std::lock_guard lock(mutex_); !std::exchange(is_copy_due_, false)) {
-    return;
-  }
-  const auto folder = backup_folder(data_);
-  if (const auto revoked = read_revocations(data_); revoked && folder != data_ / "backups") {
-    // If this fails, so does the backup that follows, and that is reported.
-    static_cast<void>(write_file(folder / revocations_file, revoked->text(), 0600));
-  }
 }
 
 bool DailyBackup::pause(Millis time, const std::stop_token& stop) {
   std::unique_lock lock(mutex_);
   changed_.wait_until(lock, stop, std::min<Instant>(steady_now() + time, revocation_due_),
-                      [this] { return is_asked_ || is_copy_due_; });
+                      [this] { return is_asked_ || has_revoked_; });
+  has_revoked_ = false;
   return !stop.stop_requested();
 }
 
@@ -241,10 +231,6 @@ Result<void> DailyBackup::back_up(const std::string& prefix, const std::stop_tok
     return made.error();
   }
   prune_backups(file, id_);
-  if (prefix == revocation_prefix) {  // The backup folder may have been away until now.
-    const std::lock_guard lock(mutex_);
-    is_copy_due_ = true;
-  }
   logs::info("backup.made", "the home is backed up", {{"name", file.filename().string()}});
   return {};
 }

@@ -32,7 +32,7 @@ class DailyBackup final : public cli::HealthSource {
   /// The first backup waits for this call, but for at most ten minutes. Any thread.
   void on_scan_finished();
 
-  /// Tells the backup folder of a new revocation, and makes a backup soon. Any thread.
+  /// Makes a backup soon, so that the newest one has the revocation. Any thread.
   void on_revocation();
 
   /// Makes a backup soon, even if nothing has changed. Any thread, as are the next three.
@@ -55,7 +55,6 @@ class DailyBackup final : public cli::HealthSource {
   /// Marks a backup as running, and returns the prefix of its name. Nothing: none is due.
   [[nodiscard]] std::optional<std::string> begin_if_due();
   [[nodiscard]] Result<void> back_up(const std::string& prefix, const std::stop_token& stop);
-  void copy_revocations();
   void note_outcome(const Result<void>& outcome, WallTime saved_at);
 
   const std::filesystem::path data_;
@@ -68,7 +67,7 @@ class DailyBackup final : public cli::HealthSource {
   std::filesystem::path chosen_;
   bool has_scanned_ = false;
   bool is_asked_ = false;
-  bool is_copy_due_ = false;  ///< The backup folder lacks a revocation.
+  bool has_revoked_ = false;  ///< Since the thread last looked at `revocation_due_`.
   /// When the backup is due that follows a revocation.
   Instant revocation_due_ = Instant::max();
   WallTime saved_at_{};  ///< When a backup last had all that the home had. Only the thread sets it.

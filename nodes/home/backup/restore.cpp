@@ -10,14 +10,13 @@
 #include "nodes/common/support/config/home_choices.hpp"
 #include "nodes/common/support/files/data_folder.hpp"
 #include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/files/folder_mark.hpp"
 #include "nodes/common/support/text/json_text.hpp"
 #include "nodes/common/support/text/time_text.hpp"
 #include "nodes/home/backup/backup_folder.hpp"
-#include "nodes/home/backup/folder_mark.hpp"
 #include "nodes/home/backup/lost_access.hpp"
 #include "nodes/home/backup/replacement.hpp"
 #include "nodes/home/backup/restore_plan.hpp"
-#include "nodes/home/backup/revocation_record.hpp"
 #include "storage/input/bounded_json.hpp"
 #include "storage/key_codec.hpp"
 #include "storage/rocks_log_builder.hpp"
@@ -133,7 +132,7 @@ class Restoration {
         folder_(std::move(folder)),
         backup_(std::move(backup)),
         plan_(plan_restore(folder_, backup_)),
-        revoked_(known_revocations(wish.data, backup_)) {}
+        revoked_(known_revocations(folder_, backup_, plan_.is_move)) {}
 
   /// The caller holds the lock.
   Result<Sentences> run() {
@@ -194,10 +193,10 @@ class Restoration {
     home::GrantLog grants(access_stream);
     HEARTH_TRY(grants.recover(log.log()));
     // The next start repeats the rest. These come now, so that the report below is true.
-    home::RevocationLedger ledger(home::RevocationPort{revoked_.entries});
+    home::RevocationLedger ledger(home::RevocationPort{.known = revoked_.entries});
     home::RevocationLedger::Appends repeated;
     HEARTH_TRY(ledger.recover(log.log()));
-    ledger.repeat_in(grants, repeated);
+    ledger.repeat_in(grants, nullptr, repeated);
     for (auto& append : repeated) {
       HEARTH_TRY(log.append(std::move(append)));
     }
@@ -217,14 +216,13 @@ class Restoration {
     } else {
       done = log.append(grants.end_credentials());
       told_.push_back(fmt::format(
-          "Logins, links and app passwords ended: {}. Some may have been revoked since. Make new "
-          "ones, or restore into an empty folder with --keep-access.",
-          count));
+          "Logins, links and app passwords ended: {}. Some may have been revoked since. Sign your "
+          "phones in again, and make new links and app passwords{}.",
+          count, wish_.is_from_app ? "" : ", or restore into an empty folder with --keep-access"));
     }
     const auto persons = grants.of({}, home::GrantKind::person);
     if (!plan_.current.contains(access_stream) && !persons.empty()) {
-      told_.emplace_back(
-          "Persons and their folders may be as they were earlier: see `hearth person ls`.");
+      told_.emplace_back("Persons and their folders may be as they were earlier:");
       for (const auto& person : persons) {
         told_.push_back(fmt::format(
             "  {} sees {}", person.name,
@@ -245,7 +243,7 @@ class Restoration {
       replaced_.insert(replaced_.end(), {"mark", "copied"});
     }
     if (plan_.is_move) {
-      revoked_.put_choices_into(files);
+      revoked_.narrow(files);
       adapt_to_new_folder(files);
       guard_renderers(files);
       tell_wide_choices(files);
@@ -256,9 +254,10 @@ class Restoration {
       }
     } else {
       std::erase_if(files, [this](const auto& file) { return !is_mended(file.first); });
+      revoked_.narrow(files);
       HEARTH_TRY(note_damaged_files(files));
     }
-    if (!revoked_.entries.empty()) {
+    if (!revoked_.entries.empty() || !revoked_.choices.empty()) {
       const auto text = revoked_.text();
       files[revocations_file].assign(text.begin(), text.end());
     }
@@ -313,8 +312,8 @@ class Restoration {
     const auto text = input::dump_json(settings) + "\n";
     file->second.assign(text.begin(), text.end());
     told_.emplace_back(
-        "Phones may not play on the TVs and speakers of this network until you run `hearth screen "
-        "phones on`.");
+        "Phones may not play on the TVs and speakers of this network until you allow that again "
+        "under Settings, Screens.");
   }
 
   /// The owner may have taken these back since the backup.
@@ -326,7 +325,7 @@ class Restoration {
     if (text_of("dlna").starts_with("on ")) {
       told_.emplace_back(
           "DLNA shows the library, or the folders that you chose, to every device in the approved "
-          "networks. Its switch in Settings, or home.dlna=off, ends that.");
+          "networks. Its switch in Settings ends that.");
     }
     if (!text_of("media_roots").empty()) {
       told_.emplace_back(
@@ -348,8 +347,9 @@ class Restoration {
         !is_there(std::string(chosen->second.begin(), chosen->second.end()))) {
       files.erase(chosen);
       told_.emplace_back(
-          "Its backup folder is not here, so backups go to its data folder until you start it with "
-          "home.backup_folder.");
+          "Its backup folder is not here, so backups go to its data folder until you choose "
+          "another "
+          "one under Settings, Backups.");
     }
     if (const auto joined = files.find(cli::joined_file); joined != files.end()) {
       const auto prefix_of = [](const fs::path& data) {

@@ -14,6 +14,7 @@ struct RestoreWish {
   std::filesystem::path source = {};
   bool keeps_access = false;       ///< Credentials stay even if some may have been revoked.
   bool is_without_backup = false;  ///< Only what is intact in `data` is kept.
+  bool is_from_app = false;        ///< The report then offers no flag of the command.
 };
 
 /// The newest good backup in `folder`, or in its subfolders for backups.

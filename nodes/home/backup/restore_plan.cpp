@@ -1,11 +1,11 @@
 #include "nodes/home/backup/restore_plan.hpp"
 
+#include "actors/access/grant_log.hpp"
 #include "nodes/common/settings/node_settings.hpp"
 #include "nodes/common/support/files/data_folder.hpp"
 #include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/files/folder_mark.hpp"
 #include "nodes/common/support/text/time_text.hpp"
-#include "nodes/home/backup/folder_mark.hpp"
-#include "nodes/home/backup/revocation_record.hpp"
 
 #include <utility>
 
@@ -59,9 +59,11 @@ Result<FolderSurvey> survey_folder(const std::filesystem::path& data) {
     const auto last = folder.log->log().last_sequence(stream);
     return last && last.value() == 0;
   };
-  folder.is_unused = folder.is_sound() && awaits_folders(data) &&
-                     !is_there(data / cli::joined_file) && is_empty(trust_stream) &&
-                     is_empty(personal_stream) && is_empty(access_stream);
+  home::GrantLog grants(access_stream);
+  folder.is_unused =
+      folder.is_sound() && is_there(data / "first_run") && !is_there(data / cli::joined_file) &&
+      is_empty(trust_stream) && is_empty(personal_stream) && grants.recover(folder.log->log()) &&
+      grants.credential_count() == 0 && grants.of({}, home::GrantKind::person).empty();
   return folder;
 }
 
@@ -83,6 +85,37 @@ RestorePlan plan_restore(const FolderSurvey& folder, const std::optional<Backup>
     }
   }
   return plan;
+}
+
+RevocationFile known_revocations(const FolderSurvey& folder, const std::optional<Backup>& backup,
+                                 bool is_move) {
+  const auto home = backup ? backup->header.home : folder.home.value_or(NodeId{});
+  const auto own =
+      folder.home.value_or(home) == home ? read_revocations(folder.data) : std::nullopt;
+  RevocationFile all{home};
+  if (backup) {
+    if (const auto file = backup->files.find(revocations_file); file != backup->files.end()) {
+      all.merge(parse_revocations(file->second).value_or(RevocationFile{}));
+    }
+    for (const auto& name : giving_choices()) {
+      const auto file = backup->files.find(name);
+      const auto bytes = file == backup->files.end() ? Bytes() : file->second;
+      all.admit(name, {bytes.begin(), bytes.end()},
+                backup->header.made_at.time_since_epoch().count());
+    }
+    const auto beside = backup->path.parent_path();
+    if (const auto file = read_revocations(beside); file && file->is_of(home, beside)) {
+      all.merge(*file);
+    }
+  }
+  all.merge(own.value_or(RevocationFile{}));
+  all.merge(read_revocations(record_folder(home)).value_or(RevocationFile{}));
+  if (!is_move) {  // The folder keeps its choices, and its next start narrows them.
+    all.choices = own.value_or(RevocationFile{}).choices;
+    all.record = own ? own->record : 0;
+    all.is_paused = own && own->is_paused;
+  }
+  return all;
 }
 
 std::string loss_text(const RestorePlan& plan, const std::optional<Backup>& backup) {

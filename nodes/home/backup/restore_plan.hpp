@@ -3,6 +3,7 @@
 
 #include "nodes/home/backup/backup_file.hpp"
 #include "nodes/home/backup/home_log.hpp"
+#include "nodes/home/backup/revocation_file.hpp"
 
 #include <filesystem>
 #include <memory>
@@ -48,5 +49,10 @@ struct RestorePlan {
 
 /// Says which personal data the plan loses, as a clause.
 [[nodiscard]] std::string loss_text(const RestorePlan& plan, const std::optional<Backup>& backup);
+
+/// The record for the restored folder: its own, that in `backup`, that beside it, and this
+/// computer's, as far as they are of the restored home.
+[[nodiscard]] RevocationFile known_revocations(const FolderSurvey& folder,
+                                               const std::optional<Backup>& backup, bool is_move);
 
 }  // namespace hearth::backup

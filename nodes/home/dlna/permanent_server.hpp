@@ -48,9 +48,6 @@ class PermanentServer final {
   [[nodiscard]] Result<void> forget_networks();
   [[nodiscard]] bool needs_approval() const { return !parts_.networks.waiting().empty(); }
 
-  /// Whoever has changed a choice for the owner calls this before they answer.
-  std::function<void()> on_chosen = [] {};
-
   [[nodiscard]] Household& household() const { return parts_.household; }
   /// As `Household::lacks_choice`, and false while the server is off.
   void lacks_folders(const std::function<void(bool)>& done) const;

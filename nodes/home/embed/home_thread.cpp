@@ -42,8 +42,9 @@ void HomeThread::make_node(const cli::HomeOptions& options, cli::HomeObserver ob
     setup_->on_folders(folders);
     tell(folders);
   };
-  observer.restored = [this, data = options.node.data](const auto& report) {
-    setup_->on_restored(report, node_->options().media, cli::media_roots(data));
+  observer.restored = [this](const auto& report) { setup_->on_restored(report); };
+  observer.reloaded = [this, data = options.node.data] {
+    setup_->on_reloaded(node_->options().media, cli::media_roots(data), false);
   };
   node_.emplace(options, stop, std::move(observer),
                 [this](const setup::RunningHome& home, http::Router& router) {

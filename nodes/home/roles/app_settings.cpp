@@ -99,7 +99,8 @@ http::Response AppSettings::change(const http::Request& request) {
   if (follows != options_.follow_symlinks || https.value().own.url != options_.https.own.url) {
     options_.follow_symlinks = follows;
     options_.https = https.value();
-    runner_.restart_with([follows, chosen = options_.https](HomeOptions& options) {
+    runner_.restart_with([follows, settings, chosen = options_.https](HomeOptions& options) {
+      options.settings = settings;
       options.follow_symlinks = follows;
       options.https = chosen;
     });

@@ -16,7 +16,7 @@ class AppSettings final {
       : options_(std::move(options)), runner_(runner), setup_(setup) {}
 
   void add_routes(http::Router& router);
-  /// Call it between two nodes, when a restore has brought another home's settings.
+  /// Call it between two nodes, when the data folder has got other settings.
   void replace(const HomeOptions& options) { options_ = options; }
 
  private:

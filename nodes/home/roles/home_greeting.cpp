@@ -1,16 +1,32 @@
 #include "nodes/home/roles/home_greeting.hpp"
 
+#include "actors/access/credentials.hpp"
+#include "actors/access/persons.hpp"
 #include "messages/base/user_folders.hpp"
 #include "nodes/common/account/qr_text.hpp"
 #include "nodes/common/support/monitoring/journal.hpp"
 #include "nodes/common/support/text/terminal.hpp"
 #include "nodes/home/roles/api_login.hpp"
 
+#include <algorithm>
 #include <fmt/format.h>
 #include <unistd.h>
 
 namespace hearth::cli {
 namespace {
+
+/// Makes an invitation for the home's own network, unless a browser is signed in there or the
+/// owner has a family, and returns its token.
+std::optional<std::string> invite_first_phone(HomeNode& node) {
+  const auto logins = node.manage({home::ListGrants{home::GrantKind::login}});
+  const auto persons = node.manage({home::ListGrants{home::GrantKind::person}});
+  if (!logins || !persons || home::has_family(persons.value().grants) ||
+      std::ranges::any_of(logins.value().grants, &home::Grant::is_lan_only)) {
+    return std::nullopt;
+  }
+  const auto made = node.manage({.command = home::CreateInvitation{}, .in_lan = true});
+  return made ? std::optional(home::token_of(made.value().grants.at(0))) : std::nullopt;
+}
 
 std::string words_for_phones(HomeNode& node, const HomeOptions& options,
                              const HomeAddress& address) {
@@ -26,7 +42,7 @@ std::string words_for_phones(HomeNode& node, const HomeOptions& options,
                : text;
   }
   const bool invites = !is_journal(STDOUT_FILENO) && !options.media.empty();
-  const auto token = invites ? node.invite_first_phone() : std::nullopt;
+  const auto token = invites ? invite_first_phone(node) : std::nullopt;
   text += fmt::format(
       "Phones in this network reach it at {}, without encryption.\n"
       "`hearth login invite --lan` signs one in.\n",

@@ -1,7 +1,5 @@
 #include "nodes/home/roles/home_node.hpp"
 
-#include "actors/access/credentials.hpp"
-#include "actors/access/persons.hpp"
 #include "actors/roles/home_role.hpp"
 #include "messages/base/result.hpp"
 #include "nodes/common/http/event_loop.hpp"
@@ -39,7 +37,6 @@
 #include "nodes/home/scan/scanner.hpp"
 #include "storage/rocks_event_log.hpp"
 
-#include <algorithm>
 #include <future>
 #include <optional>
 #include <utility>
@@ -77,15 +74,19 @@ class HomeNode::Impl {
       process_->stop();
       process_->metrics().stop_observing();
     }
+    if (record_) {
+      record_->stop();
+    }
   }
 
   Result<void> run() {
-    for (const auto step :
-         {&Impl::open_folder, &Impl::guard_folder, &Impl::start_library, &Impl::start_api}) {
-      if (auto done = (this->*step)(); !done) {
-        return done;
-      }
+    HEARTH_TRY(open_folder());
+    HEARTH_TRY_VALUE(has_narrowed, guard_folder());
+    if (has_narrowed) {
+      return {};  // The runner starts again with less.
     }
+    HEARTH_TRY(start_library());
+    HEARTH_TRY(start_api());
     if (auto ended = wait_until_loaded()) {
       return *ended;
     }
@@ -114,18 +115,6 @@ class HomeNode::Impl {
     return backups_ != nullptr ? backups_->pending_folder() : options_.backup_folder;
   }
 
-  std::optional<std::string> invite_first_phone() {
-    const auto logins = manage({home::ListGrants{home::GrantKind::login}});
-    const auto persons = manage({home::ListGrants{home::GrantKind::person}});
-    if (!logins || !persons || home::has_family(persons.value().grants) ||
-        std::ranges::any_of(logins.value().grants, &home::Grant::is_lan_only)) {
-      return std::nullopt;
-    }
-    const auto made = manage({.command = home::CreateInvitation{}, .in_lan = true});
-    return made ? std::optional(home::token_of(made.value().grants.at(0))) : std::nullopt;
-  }
-
- private:
   Result<home::AccessShown> manage(const home::AccessQuestion& question) {
     std::promise<Result<home::AccessShown>> shown;
     loop_.post([&] {
@@ -135,6 +124,7 @@ class HomeNode::Impl {
     return shown.get_future().get();
   }
 
+ private:
   /// The address that the home names in its answers about grants.
   void publish_url() {
     source_->set_public_url(public_url_.empty() && phones_ ? phones_->url() : public_url_);
@@ -159,8 +149,9 @@ class HomeNode::Impl {
     return {};
   }
 
-  /// Before the machine starts, so that a full disk is its first input.
-  Result<void> guard_folder() {
+  /// Before the machine starts, so that a full disk is its first input. Returns whether a choice
+  /// was narrowed.
+  Result<bool> guard_folder() {
     const auto& data = options_.node.data;
     const auto watch = [this](const std::shared_ptr<HealthSource>& source) {
       process_->watch(source);
@@ -178,19 +169,23 @@ class HomeNode::Impl {
         data / "log", options_.node.is_log_read_only,
         backup::DiskGuard::Ports{[this](bool is_full) { input_.post(home::SetDiskFull{is_full}); },
                                  observer_.has_room}));
-    const auto record =
-        std::make_shared<backup::RevocationRecord>(data, options_.node.is_log_read_only);
-    record_ = record.get();
-    watch(record);
-    const auto backups = std::make_shared<backup::DailyBackup>(data, options_.backup_folder,
-                                                               address_.id, stop_, process_->log());
-    backups_ = backups.get();
-    watch(backups);
-    return {};
+    record_ = std::make_shared<backup::RevocationRecord>(
+        data, address_.id, options_.node.is_log_read_only,
+        backup::RevocationRecord::Ports{[this](auto told) { input_.post(std::move(told)); },
+                                        [this] { backups_->on_revocation(); }, observer_.narrowed});
+    watch(record_);
+    auto has_narrowed = record_->start();
+    backups_ = std::make_shared<backup::DailyBackup>(data, options_.backup_folder, address_.id,
+                                                     stop_, process_->log());
+    watch(backups_);
+    return has_narrowed;
   }
 
   Result<void> start_library() {
     folder_health_.add(conversions_);
+    if (!observer_.changed) {  // A host has an event of its own.
+      process_->watch(folders_);
+    }
     streams_.emplace(stream_options(options_, conversions_));
     direct_.emplace(*process_, [this](home::HomeExternal input) { input_.post(std::move(input)); });
     source_.emplace(
@@ -242,7 +237,7 @@ class HomeNode::Impl {
       }
     });
     auto actors = https_->actors();
-    auto settings = settings_of(options_, record_->port([this] { backups_->on_revocation(); }));
+    auto settings = settings_of(options_, record_->port());
     actors.push_back(watched_home_actor(process_->membership(), std::move(settings),
                                         process_->clock(), {command, input_.spawned()},
                                         reachability, [this] { scanner_->note_use(); }));
@@ -290,6 +285,7 @@ class HomeNode::Impl {
       return added;
     };
     for_logins_.add_login_routes = std::bind_front(&Impl::add_login_routes, this);
+    api.unrecorded = std::bind_front(&backup::RevocationRecord::lacking, record_);
     api.remote_play = &for_logins_;
     api.find_path = std::bind_front(&home::LocalSource::find_path, &*source_);
     return serve_api(std::move(api));
@@ -341,11 +337,6 @@ class HomeNode::Impl {
     }
     folder_health_.add(phones_->known_address());
     lan_->dlna_server().approve_along(phones_->networks());
-    lan_->dlna_server().on_chosen = [this] {
-      if (record_->note_choices()) {
-        backups_->on_revocation();
-      }
-    };
     outside_->add_routes(local, home::local_token());
   }
 
@@ -428,10 +419,17 @@ class HomeNode::Impl {
     if (notice.kind == home::LibraryNotice::Kind::scan_finished) {
       backups_->on_scan_finished();
     }
+    folders_->follow(notice, loop_, *source_, address_.id);
     log_notice(notice);
     report_scan(notice);
   }
-  void carry_out(const home::PersonalNotice& notice) { outside_->take(notice); }
+  void carry_out(const home::PersonalNotice& notice) {
+    if (notice.kind == home::PersonalNotice::Kind::reached) {
+      streams_->content().activity().note_queue(notice.account, notice.entry);
+    }
+    outside_->take(notice);
+  }
+  void carry_out(home::RecordRevocations order) { record_->record(std::move(order)); }
   void carry_out(const home::RaiseAlarm& alarm) const {
     const bool is_of_device = alarm.why.code == ErrorCode::version_unsupported;
     observer_.warning(is_of_device ? "outdated" : "alarm", log_alarm(alarm.why));
@@ -451,9 +449,10 @@ class HomeNode::Impl {
   // Each of these may use those above it until it is destroyed.
   std::unique_ptr<NodeProcess> process_;
   std::shared_ptr<ConversionHealth> conversions_ = std::make_shared<ConversionHealth>();
-  HealthMonitor folder_health_;                 ///< The checks that the owner's app shows.
-  backup::DailyBackup* backups_ = nullptr;      ///< Owned by `process_`.
-  backup::RevocationRecord* record_ = nullptr;  ///< Likewise.
+  HealthMonitor folder_health_;  ///< The checks that the owner's app shows.
+  std::shared_ptr<FolderHealth> folders_ = std::make_shared<FolderHealth>();
+  std::shared_ptr<backup::DailyBackup> backups_;
+  std::shared_ptr<backup::RevocationRecord> record_;
   ActorInput<home::HomeExternal> input_;
   std::optional<home::StreamServer> streams_;
   std::optional<DirectPort> direct_;
@@ -485,8 +484,8 @@ Result<void> HomeNode::run() {
   return impl_->run();
 }
 
-std::optional<std::string> HomeNode::invite_first_phone() {
-  return impl_->invite_first_phone();
+Result<home::AccessShown> HomeNode::manage(const home::AccessQuestion& question) {
+  return impl_->manage(question);
 }
 
 std::filesystem::path HomeNode::pending_backup_folder() const {

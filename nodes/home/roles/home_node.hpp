@@ -1,9 +1,11 @@
 #pragma once
 
 #include "actors/library/catalogue/scan_ports.hpp"
+#include "messages/home/access_commands.hpp"
 #include "nodes/common/http/event_loop.hpp"
 #include "nodes/common/http/router.hpp"
 #include "nodes/common/support/program/stop_signals.hpp"
+#include "nodes/home/backup/choice_limits.hpp"
 #include "nodes/home/roles/home_settings.hpp"
 #include "nodes/home/setup/manage_routes.hpp"
 
@@ -58,6 +60,10 @@ struct HomeObserver {
   std::function<void()> has_room = [] {};
   /// Hears the outcome of `HomeRunner::restart_from`, before the home starts again.
   std::function<void(const Result<std::vector<std::string>>&)> restored;
+  /// Hears that the node must start again, because a choice had something that was withdrawn.
+  std::function<void(const backup::NarrowedChoice&)> narrowed;
+  /// Called between two nodes, when that or a restore has changed the runner's options.
+  std::function<void()> reloaded = [] {};
   /// Called every second. See `SleepInhibitor::Report`.
   std::function<void(bool is_in_use, bool may_sleep)> use = [](bool, bool) {};
   /// Hears the media folders after each change.
@@ -94,9 +100,8 @@ class HomeNode final {
   /// See `DailyBackup::pending_folder`.
   [[nodiscard]] std::filesystem::path pending_backup_folder() const;
 
-  /// Makes an invitation for the home's own network, unless a browser is signed in there or the
-  /// owner has a family, and returns its token. For a home that is serving, and not on its loop.
-  [[nodiscard]] std::optional<std::string> invite_first_phone();
+  /// Asks as the owner, and blocks. For a home that is serving, and not on its loop.
+  [[nodiscard]] Result<home::AccessShown> manage(const home::AccessQuestion& question);
 
  private:
   class Impl;

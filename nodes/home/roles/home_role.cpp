@@ -39,19 +39,20 @@ class HomeProcess final {
     told.serving = [this](const HomeAddress& home) { on_serving(home); };
     told.setup_token = [this] { return setup_token(); };
     told.is_busy = [this] { return setup_.status().is_busy(); };
-    told.restored = [this](const Result<std::vector<std::string>>& report) {
+    told.restored = [this](const auto& report) { setup_.on_restored(report); };
+    told.reloaded = [this] {
       const auto& options = runner_.options();
-      if (setup_.status().folders.empty()) {
-        settings_.replace(options);
-      }
-      setup_.on_restored(report, options.media, media_roots(options.node.data));
+      const auto& data = options.node.data;
+      settings_.replace(options);
+      setup_.on_reloaded(options.media, media_roots(data), is_first_run(data));
     };
     return told;
   }
 
   void on_serving(const HomeAddress& home) {
     const auto& options = runner_.options();
-    if (options.media_origin != "default") {  // If this fails, the page offers the setup again.
+    if (options.media_origin != "default" && !options.media.empty()) {
+      // If this fails, the page offers the setup again.
       static_cast<void>(end_first_run(options.node.data));
     }
     if (std::exchange(is_first_start_, false)) {

@@ -1,13 +1,13 @@
 #include "nodes/home/roles/home_runner.hpp"
 
 #include "nodes/common/settings/node_settings.hpp"
+#include "nodes/common/support/config/home_choices.hpp"
 #include "nodes/common/support/files/files.hpp"
 #include "nodes/common/support/files/folder_anchor.hpp"
 #include "nodes/common/support/monitoring/logging.hpp"
 #include "nodes/common/support/program/companion_program.hpp"
 #include "nodes/common/support/text/endpoint_text.hpp"
 #include "nodes/common/support/text/time_text.hpp"
-#include "nodes/home/backup/home_files.hpp"
 #include "nodes/home/backup/restore.hpp"
 #include "nodes/home/roles/home_folder.hpp"
 #include "nodes/home/roles/new_program.hpp"
@@ -90,7 +90,11 @@ Result<void> HomeRunner::run() {
     if (const auto change = std::exchange(change_, nullptr)) {
       change(options_);
     }
+    const auto narrowed = std::exchange(narrowed_, {});
     lock.unlock();
+    if (!narrowed.empty()) {
+      follow_narrowed(narrowed);
+    }
     if (!file.empty()) {
       restore(file);
     }
@@ -113,6 +117,10 @@ Result<void> HomeRunner::run_node() {
     if (steady_now() >= write_due_ && end_node({})) {
       logs::info("home.disk_has_room", "the home restarts to accept changes again");
     }
+  };
+  observer.narrowed = [this](const backup::NarrowedChoice& choice) {
+    const std::lock_guard lock(ending_mutex_);
+    narrowed_.push_back(choice);
   };
   observer.use = [this](bool is_in_use, bool may_sleep) { upkeep_.note_use(is_in_use, may_sleep); };
   StopSource& stop = *this;
@@ -189,10 +197,41 @@ void HomeRunner::restart_with(std::function<void(HomeOptions&)> change) {
   change_ = std::move(change);
 }
 
+/// The options were read before the choices were narrowed. A setting that a file or a variable
+/// fixes stays, and DLNA and the outside services read their choices at each start.
+void HomeRunner::follow_narrowed(const std::vector<backup::NarrowedChoice>& choices) {
+  auto values = options_.settings.all();
+  for (const auto& narrowed : choices) {
+    const auto& choice = *find_choice(narrowed.file);
+    const auto is_dropped = [&](const std::filesystem::path& folder) {
+      return narrowed.drops(folder) && !std::ranges::contains(options_.fixed_media, folder);
+    };
+    if (narrowed.file == "media_folders") {
+      std::erase_if(options_.media, is_dropped);
+    } else if (narrowed.file == "media_roots") {
+      std::erase_if(options_.media_roots, is_dropped);
+    } else if (narrowed.file == "lan" && !options_.phones.is_given) {
+      options_.phones.recall();
+    } else if (choice.is_app_setting()) {
+      auto& origin = values.at(std::string(choice.setting)).origin;
+      origin = fixing_origin(origin).empty() ? app_origin : origin;
+    }
+  }
+  if (!options_.node.is_embedded) {
+    options_.settings = with_app_settings(Settings(std::move(values)));
+    if (const auto read = home_options_without_media(options_.settings)) {
+      options_.follow_symlinks = read.value().follow_symlinks;
+      options_.https = read.value().https;
+    }
+  }
+  observer_.media(options_.media);
+  observer_.reloaded();
+}
+
 void HomeRunner::restore(const std::filesystem::path& file) {
   const auto data = options_.node.data;
-  const bool is_new = backup::awaits_folders(data);
-  const auto report = backup::restore_home({data, file});
+  const bool is_new = is_first_run(data);
+  const auto report = backup::restore_home({.data = data, .source = file, .is_from_app = true});
   if (report && is_new) {
     if (auto restored = restored_options(options_)) {
       options_ = std::move(restored.value());
@@ -212,6 +251,7 @@ void HomeRunner::restore(const std::filesystem::path& file) {
     if (is_standalone_home(data)) {
       options_.node.is_standalone = true;
     }
+    observer_.reloaded();
   }
   observer_.restored(report);
 }
@@ -273,7 +313,7 @@ std::optional<Result<void>> HomeRunner::ending() {
     end_node({});
   }
   const std::lock_guard lock(ending_mutex_);
-  if (!ending_ && (!restore_from_.empty() || change_)) {
+  if (!ending_ && (!restore_from_.empty() || change_ || !narrowed_.empty())) {
     ending_ = Result<void>();
   }
   return ending_;

@@ -13,8 +13,9 @@ namespace hearth::cli {
 
 /// HomeRunner runs a home for `hearth home` and for libhearth-home. It starts a new `HomeNode` on
 /// the same ports when the home has joined a server, when its disk has filled up or has room again,
-/// when it has repaired a damaged log, and after a restore. The observer hears `serving` each time.
-/// It also carries out what `setup::Upkeep` decides about a replaced or removed program.
+/// when it has repaired a damaged log or learnt of withdrawn choices, and after a restore. The
+/// observer hears `serving` each time. It also carries out what `setup::Upkeep` decides about a
+/// replaced or removed program.
 class HomeRunner final : private StopSource {
  public:
   /// `stop` must outlive the runner.
@@ -53,6 +54,7 @@ class HomeRunner final : private StopSource {
   [[nodiscard]] Result<void> recover_from(const Error& error);
   void poll_upkeep();
   void become_member();
+  void follow_narrowed(const std::vector<backup::NarrowedChoice>& choices);
   void restore(const std::filesystem::path& file);
 
   HomeOptions options_;
@@ -70,8 +72,9 @@ class HomeRunner final : private StopSource {
   std::mutex ending_mutex_;
   std::optional<Result<void>> ending_;  ///< Of the current node.
   std::filesystem::path restore_from_;  ///< Guarded by `ending_mutex_`. Empty: no restore is due.
-  std::function<void(HomeOptions&)> change_;  ///< Likewise.
-  std::mutex serving_mutex_;                  ///< Guards the rest.
+  std::function<void(HomeOptions&)> change_;      ///< Likewise.
+  std::vector<backup::NarrowedChoice> narrowed_;  ///< Likewise.
+  std::mutex serving_mutex_;                      ///< Guards the rest.
   HomeNode* serving_ = nullptr;
   std::optional<std::vector<std::filesystem::path>> chosen_media_;
 };

@@ -28,7 +28,9 @@ namespace fs = std::filesystem;
 nlohmann::ordered_json backups_json(const fs::path& data) {
   const auto folder = backup::backup_folder(data);
   auto backups = nlohmann::ordered_json::array();
-  for (const auto& [path, header] : backup::backups_of(data)) {
+  // While the disk is away, those from before it was chosen can still be restored by name.
+  for (const auto& [path, header] :
+       is_there(folder) ? backup::backups_of(data) : backup::list_backups({data / "backups"})) {
     std::error_code unknown;
     const auto size = fs::file_size(path, unknown);
     backups.push_back({{"path", folder_text(path)}, {"bytes", unknown ? 0 : size}});
@@ -58,9 +60,9 @@ bool refuses_setup_link(const http::ExchangePtr& exchange) {
   return exchange->request().is_lan;
 }
 
-/// Only such a home may become another one. The restore also checks that its log is empty.
+/// Only such a home may become another one. The restore also checks that it has nothing personal.
 bool may_be_replaced(const SetupStatus& status) {
-  return status.is_first_run && status.folders.empty() && status.state != JoinState::done;
+  return status.is_first_run && status.state != JoinState::done;
 }
 
 Result<fs::path> backup_to_restore(const std::string& typed, const SetupStatus& status,

@@ -54,7 +54,6 @@ void change_dlna(dlna::PermanentServer& server, const http::ExchangePtr& exchang
   }
   const auto turn = [&server, exchange, is_switched, is_on](const Result<void>& chosen) {
     const auto done = chosen && is_switched ? server.turn(is_on) : chosen;
-    server.on_chosen();
     if (done) {
       show_dlna(server, exchange);
     } else {
@@ -72,8 +71,7 @@ void change_dlna(dlna::PermanentServer& server, const http::ExchangePtr& exchang
   server.household().choose(wanted, turn);
 }
 
-http::Response networks_answer(const dlna::PermanentServer& server, const Result<void>& done) {
-  server.on_chosen();
+http::Response networks_answer(const Result<void>& done) {
   return done ? http::Response{204, {}, {}} : http::problem_of(done.error());
 }
 
@@ -88,11 +86,11 @@ void add_dlna_routes(http::Router& router, dlna::PermanentServer& server) {
       [&server](const auto& exchange, const auto& /*values*/) { change_dlna(server, exchange); });
   router.add({"POST", "/api/v1/manage/networks"},
              [&server](const auto& exchange, const auto& /*values*/) {
-               exchange->respond(networks_answer(server, server.approve_networks()));
+               exchange->respond(networks_answer(server.approve_networks()));
              });
   router.add({"DELETE", "/api/v1/manage/networks"},
              [&server](const auto& exchange, const auto& /*values*/) {
-               exchange->respond(networks_answer(server, server.forget_networks()));
+               exchange->respond(networks_answer(server.forget_networks()));
              });
 }
 

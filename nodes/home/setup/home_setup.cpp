@@ -64,14 +64,15 @@ Result<void> HomeSetup::restore(const std::filesystem::path& backup) {
   return {};
 }
 
-void HomeSetup::on_restored(const Result<std::vector<std::string>>& report, Folders folders,
-                            Folders roots) {
+void HomeSetup::on_restored(const Result<std::vector<std::string>>& report) {
   const std::lock_guard lock(mutex_);
   status_.restore_state = report ? RestoreState::done : RestoreState::failed;
   status_.restore_report = report ? report.value() : std::vector{report.error().detail};
-  if (status_.folders.empty() && !folders.empty()) {
-    status_.is_first_run = false;
-  }
+}
+
+void HomeSetup::on_reloaded(Folders folders, Folders roots, bool is_first_run) {
+  const std::lock_guard lock(mutex_);
+  status_.is_first_run = is_first_run && (status_.is_first_run || folders.empty());
   status_.folders = std::move(folders);
   if (status_.roots_fixed_by.empty()) {
     status_.roots = std::move(roots);

@@ -114,8 +114,9 @@ class HomeSetup final {
   void on_serving_as_member();
   /// The home serves these now.
   void on_folders(const Folders& folders);
-  /// `folders` and `roots` are those that the data folder has now.
-  void on_restored(const Result<std::vector<std::string>>& report, Folders folders, Folders roots);
+  void on_restored(const Result<std::vector<std::string>>& report);
+  /// Takes what the data folder has after a restore, or after it has learnt of withdrawals.
+  void on_reloaded(Folders folders, Folders roots, bool is_first_run);
 
  private:
   void run_join(const JoinWish& wish, const std::stop_token& stop);

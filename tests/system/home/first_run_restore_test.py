@@ -50,9 +50,21 @@ class FirstRunTest(LostHomeTest):
         pc.stop()
         self.assertIn("another home", pc.operate("backup", "restore", self.backup, code=CONFLICT))
 
-    def test_a_home_with_folders_names_a_command_that_works(self):
+    def test_a_first_run_that_has_chosen_folders_is_replaced_too(self):
         pc = self.lose()
         pc.page.call("PUT", "setup/folders", {"folders": [str(self.music)]})
+        pc.settle()
+        shown = self.restore(self.usb)
+        self.assertEqual((shown["state"], pc.base), ("done", self.lost))
+        self.assertIn("Sign your phones in again", str(shown))
+        self.assertNotRegex(str(shown["report"]), r" --\w|home\.\w+=")
+        self.assertFalse(pc.page.get("setup")["firstRun"])
+        self.assert_has(pc.settle(), self.early, kept=0)
+
+    def test_a_home_that_is_set_up_names_a_command_that_works(self):
+        pc = self.lose()
+        pc.page.call("PUT", "setup/folders", {"folders": [str(self.music)]})
+        pc.page.call("POST", "setup/finish", status=None)
         refusal = pc.page.call("POST", "manage/restore", {"path": str(self.backup)}, 400)["detail"]
         pc.stop()
         pc.data.rename(self.work / "aside")

@@ -52,6 +52,8 @@ class CopyTest(FamilyTest):
         shutil.move(self.copy(pc.data), new.data)
         self.assert_paused(new.up())
         self.assert_paused(new.up().settle())
+        self.assertIn("hearth backup confirm", new.attempt(
+            "link", "create", self.song, "--data", new.data).stderr)
         self.assertIn("is confirmed", new.operate("backup", "confirm"))
         self.assert_taken_away(new)
         wait_for("the check", lambda: '"original":true' in new.admin("/readyz"))

@@ -2,7 +2,7 @@
 // the person goes to another screen.
 
 import { signal } from "@preact/signals";
-import { messageOf } from "../requests/client";
+import { messageOf, unrecorded } from "../requests/client";
 import { t } from "../words/words";
 
 interface Notice {
@@ -50,6 +50,12 @@ addEventListener("keydown", (event) => {
 export function tell(text: string): void {
   show({ text, isFailure: false }, 3000 + text.length * 50);
 }
+
+// It waits a moment, because the action's own notice would replace it.
+unrecorded.subscribe((count) => {
+  const text = t("That has taken effect, but one of the home's disks has not recorded it yet.");
+  if (count > 0) setTimeout(() => tell(text), unreadMs);
+});
 
 /** Adds a button to what has just been told. */
 export function offerUndo(undo: () => unknown): void {

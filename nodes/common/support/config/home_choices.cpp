@@ -9,8 +9,11 @@
 
 #include <algorithm>
 #include <fmt/format.h>
+#include <map>
+#include <mutex>
 #include <nlohmann/json.hpp>
 #include <system_error>
+#include <utility>
 
 namespace hearth {
 namespace {
@@ -90,6 +93,47 @@ fs::path replaced_choice_file(const fs::path& file, const HomeChoice& choice) {
   return name.substr(0, name.rfind(choice.file)) + "replaced-" + file.filename().native();
 }
 
+Result<void> write_choice(const fs::path& file, std::string_view text) {
+  if (text.size() > choice_bytes_max) {
+    return Error{ErrorCode::limit_reached, file.filename().string() + " would exceed 1 MiB"};
+  }
+  const auto* choice = find_choice(file);
+  const auto old = read_choice(file);
+  if (old || choice == nullptr) {
+    const auto made = make_folder(file.parent_path());
+    return made ? write_with_spare_room(file, text, choices_spare) : made;
+  }
+  if (choice->form == HomeChoice::json && old.error().code != ErrorCode::message_malformed) {
+    return old.error();
+  }
+  const auto first = replaced_choice_file(file, *choice);
+  auto aside = first;
+  for (int number = 2; is_there(aside); ++number) {
+    aside = fmt::format("{}.{}", first.native(), number);
+  }
+  std::error_code failed;
+  fs::rename(file, aside, failed);
+  if (failed) {
+    return file_error(failed.value(), file, "cannot move");
+  }
+  auto written = write_file(file, text, 0600);
+  if (!written && !is_there(file)) {
+    fs::rename(aside, file, failed);  // A missing file would count as a choice never made.
+  }
+  return written;
+}
+
+struct ChoiceWatches {
+  std::mutex mutex;
+  std::map<fs::path, std::function<void(const char*)>> by_folder;
+};
+
+/// It is never destroyed, because a host program may exit while a home runs.
+ChoiceWatches& choice_watches() {
+  static auto* const watches = new ChoiceWatches;
+  return *watches;
+}
+
 }  // namespace
 
 const HomeChoice* find_choice(const fs::path& file) {
@@ -142,33 +186,29 @@ bool is_choice_damaged(const fs::path& file) {
 }
 
 Result<void> save_choice(const fs::path& file, std::string_view text) {
-  if (text.size() > choice_bytes_max) {
-    return Error{ErrorCode::limit_reached, file.filename().string() + " would exceed 1 MiB"};
-  }
+  HEARTH_TRY(write_choice(file, text));
   const auto* choice = find_choice(file);
-  const auto old = read_choice(file);
-  if (old || choice == nullptr) {
-    const auto made = make_folder(file.parent_path());
-    return made ? write_with_spare_room(file, text, choices_spare) : made;
+  std::unique_lock lock(choice_watches().mutex);
+  for (const auto& [data, saved] : choice_watches().by_folder) {
+    if (choice != nullptr && file == data / choice->file) {
+      const auto tell = saved;
+      lock.unlock();
+      tell(choice->file);
+      break;
+    }
   }
-  if (choice->form == HomeChoice::json && old.error().code != ErrorCode::message_malformed) {
-    return old.error();
-  }
-  const auto first = replaced_choice_file(file, *choice);
-  auto aside = first;
-  for (int number = 2; is_there(aside); ++number) {
-    aside = fmt::format("{}.{}", first.native(), number);
-  }
-  std::error_code failed;
-  fs::rename(file, aside, failed);
-  if (failed) {
-    return file_error(failed.value(), file, "cannot move");
-  }
-  auto written = write_file(file, text, 0600);
-  if (!written && !is_there(file)) {
-    fs::rename(aside, file, failed);  // A missing file would count as a choice never made.
-  }
-  return written;
+  return {};
+}
+
+ChoiceWatch::ChoiceWatch(fs::path data, std::function<void(const char*)> saved)
+    : data_(std::move(data)) {
+  const std::lock_guard lock(choice_watches().mutex);
+  choice_watches().by_folder[data_] = std::move(saved);
+}
+
+ChoiceWatch::~ChoiceWatch() {
+  const std::lock_guard lock(choice_watches().mutex);
+  choice_watches().by_folder.erase(data_);
 }
 
 std::vector<std::string> choice_problems(const fs::path& data) {

@@ -7,6 +7,7 @@
 #include <array>
 #include <cstdint>
 #include <filesystem>
+#include <functional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -103,6 +104,19 @@ inline constexpr auto home_choices = std::to_array<HomeChoice>({
 /// First moves a file that cannot be used to `replaced-NAME` in the data folder. Errors: those of
 /// `write_file`, and those of `read_choice` for a file that is or may be of a newer version.
 [[nodiscard]] Result<void> save_choice(const std::filesystem::path& file, std::string_view text);
+
+/// ChoiceWatch hears of each choice that is saved in a data folder while it lives. `saved` gets the
+/// row's `file` on the thread of `save_choice`, and a call that has begun may outlast the watch.
+class ChoiceWatch {
+ public:
+  ChoiceWatch(std::filesystem::path data, std::function<void(const char* file)> saved);
+  ChoiceWatch(const ChoiceWatch&) = delete;
+  ChoiceWatch& operator=(const ChoiceWatch&) = delete;
+  ~ChoiceWatch();
+
+ private:
+  std::filesystem::path data_;
+};
 
 /// "cause: remedy" for each file in `data` that cannot be used, or that was moved aside.
 [[nodiscard]] std::vector<std::string> choice_problems(const std::filesystem::path& data);

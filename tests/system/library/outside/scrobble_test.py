@@ -64,6 +64,15 @@ class ScrobbleTest(OutsideSite):
         self.pc.run("person", "erase", "Ben")
         self.assertNotIn(BEN, (self.pc.data / "outside/listenbrainz.json").read_text())
 
+    def test_the_next_holder_of_a_name_gets_no_token(self):
+        self.person("Guest", "Music")
+        self.turn_on(BEN, "--person", "Guest")
+        self.pc.run("person", "limit", "Guest", "--everything")
+        self.assertTrue(self.ask("scrobble", "status", "--person", "Guest")["enabled"])
+        self.pc.run("person", "remove", "Guest")
+        self.pc.run("person", "add", "Guest", "--folder", "Music")
+        self.assertFalse(self.ask("scrobble", "status", "--person", "Guest")["enabled"])
+
     def test_plays_wait_through_an_outage_and_a_crash(self):
         self.turn_on()
         self.services.faults[SERVER] = lambda _: (503, b"")

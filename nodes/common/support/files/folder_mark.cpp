@@ -1,9 +1,9 @@
-#include "nodes/home/backup/folder_mark.hpp"
+#include "nodes/common/support/files/folder_mark.hpp"
 
 #include "nodes/common/support/files/files.hpp"
 #include "nodes/common/support/text/time_text.hpp"
-#include "nodes/home/backup/home_files.hpp"
 
+#include <algorithm>
 #include <cstdint>
 #include <fcntl.h>
 #include <fmt/format.h>
@@ -37,13 +37,16 @@ std::uint64_t birth_of(const fs::path& file) {
 
 std::vector<FolderMark> marks_in(const fs::path& data) {
   std::vector<FolderMark> marks;
-  for (const auto& path : entries_of(data / "mark")) {
-    FolderMark mark{path};
-    std::istringstream name(path.filename().string());
+  std::error_code error;
+  for (fs::directory_iterator entry(data / "mark", error), end; !error && entry != end;
+       entry.increment(error)) {
+    FolderMark mark{entry->path()};
+    std::istringstream name(mark.path.filename().string());
     if (char dot = 0; name >> mark.since_ms >> dot >> mark.born_ns >> dot >> mark.count) {
       marks.push_back(std::move(mark));
     }
   }
+  std::ranges::sort(marks, {}, &FolderMark::path);
   return marks;
 }
 
