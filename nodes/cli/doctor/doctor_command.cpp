@@ -78,8 +78,7 @@ ExitCode run_doctor(const DoctorFlags& flags) {
     steps.insert(steps.begin(), {finding->step, [verdict = finding->verdict] { return verdict; }});
   }
   if (const auto kernel = machine.kernel()) {
-    const auto* name = kernel->status == doctor::Status::broken ? "kernel" : "sandbox";
-    steps.insert(steps.begin(), {name, [verdict = *kernel] { return verdict; }});
+    steps.insert(steps.begin(), {"kernel", [verdict = *kernel] { return verdict; }});
   }
   if (!machine.is_standalone()) {
     steps.insert(steps.end(), {{"node-list", [&] { return machine.node_list(); }},

@@ -50,9 +50,6 @@ constexpr auto household_words = std::to_array<HouseholdWords>({
     {"conversion", "The home's computer was too slow to convert a film while it played."},
     {"setup", "The first run is not finished. Finish it on the home's computer."},
     {"kernel", "The system of the home's computer is too old to open media safely. Update it."},
-    {"sandbox",
-     "The home's computer cannot fully shield your data from a harmful media file. Add only files "
-     "that you trust."},
     {"node-list", "The server's list of its machines is expiring. Tell the server's operator."},
     {"dns", server_is_away},
     {"ports", server_is_away},
