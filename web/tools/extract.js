@@ -41,7 +41,7 @@ function entryOf({ text, textPlural, context, references, comments }, forms) {
     msgctxt: context,
     msgstr: Array(textPlural ? forms : 1).fill(""),
     // Without line numbers, an edit of a source leaves the catalogues as they are.
-    references: [...new Set(references.map((place) => place.replace(/:\d+$/, "")))],
+    references: [...new Set(references.map((place) => place.replace(/:\d+$/, "")))].sort(),
     extractedComments: comments,
   });
 }
