@@ -143,7 +143,8 @@ std::vector<Slot> make_whole(const LibraryItems& items, Slot video, Item& item) 
 Item version_item(const LibraryItems& items, Slot video) {
   auto version = items.view().shown(video);
   make_whole(items, video, version);
-  version.details.tags.clear();
+  // A link decides by this tag whether it gives the version's file.
+  std::erase_if(version.details.tags, [](const auto& tag) { return tag.first != "gps"; });
   version.details.film = {.role = version.details.film.role,
                           .edition = version.details.film.edition};
   version.context.file_name = display_name(items.store().at(video).name());

@@ -1,5 +1,6 @@
 #include "nodes/home/media/film_encoding.hpp"
 
+#include "actors/access/hidden_place.hpp"
 #include "nodes/home/media/track_choice.hpp"
 
 #include <algorithm>
@@ -193,6 +194,11 @@ std::string_view obstacle_to_copy(const home::Item& item, const home::Rendition&
   }
   if (!carries_picture(rendition.format, details.video_codec)) {
     return "The stream cannot carry the picture's codec.";
+  }
+  // A guest's copy loses its SEI messages, and an open GOP of H.264 needs their recovery points.
+  if (home::is_withheld(item) && details.video_codec != "hevc" &&
+      (details.video_codec != "h264" || !details.picture.has_closed_gops)) {
+    return "A copy could tell where it was recorded.";
   }
   if (may_be_turned(item)) {
     return "The picture must be turned upright.";

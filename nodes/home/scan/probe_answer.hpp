@@ -15,7 +15,7 @@
 namespace hearth::home {
 
 /// Raise it when the prober reads or converts better: cached renditions are then made again.
-inline constexpr std::uint32_t decoder_version = 6;
+inline constexpr std::uint32_t decoder_version = 7;
 /// The last `decoder_version` that changed what is known of a song, of which a home has many.
 inline constexpr std::uint32_t song_decoder_version = 2;
 /// Likewise of a photo, and of any thumbnail.

@@ -244,7 +244,11 @@ ProbeFindings probe_streams(const ByteSource& file) {
     describe_video(*video, answer);
     take_recording_time(context->metadata, answer);
     take_film_tags([context](const char* key) { return tag_of(context->metadata, key); }, answer);
-    answer.details.picture = picture_traits_of(input, *video);
+    const auto* key_frame = first_h264_key_frame(input, *video);
+    answer.details.picture = picture_traits_of(input, *video, key_frame);
+    if (has_camera_log(input, key_frame)) {
+      answer.details.tags["gps"] = "yes";
+    }
     describe_tracks(input, answer.details);
   }
   // Only Ogg keeps a film's title in a stream. Elsewhere a stream's title names the track.

@@ -6,6 +6,7 @@
 
 #include "nodes/home/transcode/ffmpeg_command.hpp"
 
+#include "actors/access/hidden_place.hpp"
 #include "messages/base/language.hpp"
 #include "messages/base/text.hpp"
 #include "nodes/home/media/film_encoding.hpp"
@@ -203,6 +204,13 @@ std::string picture_copy_options(const home::Item& item, const Rendition& rendit
       (rendition.start_ms != 0 || media::is_hls(rendition.format))) {
     // The key frame of an open GOP is no IDR frame, and would get no parameter sets.
     filters += ",h264_mp4toannexb,dump_extra";
+  } else if (is_transport_stream && home::is_withheld(item)) {
+    filters += fmt::format(",{}_mp4toannexb", codec);  // No muxer adds it after the next filter.
+  }
+  if (home::is_withheld(item)) {
+    // Camcorders and drones write their position into SEI messages. Only slices, parameter sets,
+    // delimiters and Dolby Vision's unit 62 pass. `obstacle_to_copy` admits no other codec.
+    filters += fmt::format(",filter_units=pass_types={}", codec == "h264" ? "1-5|7-11" : "0-37|62");
   }
   return fmt::format(" -map 0:V:0 -c:v copy{}{}",
                      filters.empty() ? "" : " -bsf:v " + filters.substr(1),
@@ -283,7 +291,8 @@ std::string track_options(const home::Item& item, const Rendition& rendition,
     options += picture_copy_options(item, rendition);
   } else if (encoding.has_video) {
     options += picture_filter_options(item, rendition, encoding, sound_input, is_economical) +
-               picture_encoder_options(rendition, encoding, cuts_ms, is_economical);
+               picture_encoder_options(rendition, encoding, cuts_ms, is_economical) +
+               (home::is_withheld(item) ? " -a53cc 0" : "");  // Captions may state the position.
   }
   // FFmpeg fails on a sound track without packets, which the prober leaves out.
   if (encoding.has_video && media::sound_of(item, rendition.sound).codec.empty()) {

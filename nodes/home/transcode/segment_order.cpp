@@ -1,5 +1,6 @@
 #include "nodes/home/transcode/segment_order.hpp"
 
+#include "actors/access/hidden_place.hpp"
 #include "nodes/home/media/encoding.hpp"
 #include "nodes/home/transcode/ffmpeg_input.hpp"
 
@@ -32,6 +33,7 @@ home::Rendition variant_of(const home::Item& item, home::Rendition segment) {
 bool is_same_playing(const Request& one, const Request& other) {
   return one.listener == other.listener && one.item.id == other.item.id &&
          one.item.version == other.item.version && one.item.duration_ms == other.item.duration_ms &&
+         home::is_withheld(one.item) == home::is_withheld(other.item) &&
          one.rendition.is_background == other.rendition.is_background;
 }
 

@@ -75,7 +75,7 @@ std::string profile_of(const AVCodecParameters& codec) {
 
 /// The header of an MP4 file does not say whether H.264 is interlaced, nor need Matroska's. The
 /// parser finds it in the first frame without decoding it.
-AVFieldOrder field_order_of(AvInput& film, const AVStream& video) {
+AVFieldOrder field_order_of(const AVStream& video, const AVPacket* packet) {
   const auto& codec = *video.codecpar;
   if (codec.field_order != AV_FIELD_UNKNOWN || codec.codec_id != AV_CODEC_ID_H264) {
     return codec.field_order;
@@ -83,7 +83,6 @@ AVFieldOrder field_order_of(AvInput& film, const AVStream& video) {
   const std::unique_ptr<AVCodecParserContext, decltype(&av_parser_close)> parser(
       av_parser_init(codec.codec_id), &av_parser_close);
   const AvPtr<AVCodecContext> context(avcodec_alloc_context3(nullptr));
-  const auto* packet = film.next_packet(video);
   if (!parser || packet == nullptr || avcodec_parameters_to_context(context.get(), &codec) < 0) {
     return AV_FIELD_UNKNOWN;
   }
@@ -105,7 +104,35 @@ bool hides_picture_traits(const AVStream& video) {
          (may_be_anamorphic && video.sample_aspect_ratio.num == 0);
 }
 
-PictureTraits picture_traits_of(AvInput& film, AVStream& video) {
+const AVPacket* first_h264_key_frame(AvInput& film, const AVStream& video) {
+  constexpr int frames_max = 60;  // A recording that was cut may begin inside a GOP.
+  if (video.codecpar->codec_id != AV_CODEC_ID_H264) {
+    return nullptr;
+  }
+  const auto* packet = film.next_packet(video);
+  for (int read = 1;
+       read < frames_max && packet != nullptr && (packet->flags & AV_PKT_FLAG_KEY) == 0; ++read) {
+    packet = film.next_packet(video);
+  }
+  return packet;
+}
+
+bool has_camera_log(const AvInput& film, const AVPacket* key_frame) {
+  for (const auto* stream : std::span(film.get()->streams, film.get()->nb_streams)) {
+    std::array<char, AV_FOURCC_MAX_STRING_SIZE> tag{};
+    // The timed metadata of GoPro, Google, DJI, Sony, Canon and Apple.
+    if (is_one_of(av_fourcc_make_string(tag.data(), stream->codecpar->codec_tag),
+                  "gpmd camm djmd rtmd CTMD mebx")) {
+      return true;
+    }
+  }
+  // AVCHD has an SEI message in every key frame, whose UUID ends with these four bytes.
+  return key_frame != nullptr && std::string_view(reinterpret_cast<const char*>(key_frame->data),
+                                                  at_least_zero(key_frame->size))
+                                     .contains("\x20\x0c\x9a\x66MDPM");
+}
+
+PictureTraits picture_traits_of(const AvInput& film, AVStream& video, const AVPacket* key_frame) {
   constexpr int shape_max = 65'535;
   constexpr double frame_rate_max = 10'000;
   const auto& codec = *video.codecpar;
@@ -126,7 +153,7 @@ PictureTraits picture_traits_of(AvInput& film, AVStream& video) {
   }
   picture.transfer = transfer_of(codec.color_trc);
   picture.orientation = static_cast<std::uint8_t>(orientation_of(video));
-  picture.is_interlaced = field_order_of(film, video) > AV_FIELD_PROGRESSIVE;
+  picture.is_interlaced = field_order_of(video, key_frame) > AV_FIELD_PROGRESSIVE;
   picture.needs_dolby_vision = needs_dolby_vision(video);
   picture.codec_string = codec_string_of(codec);
   return picture;

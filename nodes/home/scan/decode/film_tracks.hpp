@@ -9,8 +9,16 @@ namespace hearth::home {
 /// Whether the container leaves out a trait that only a decoded frame can tell.
 [[nodiscard]] bool hides_picture_traits(const AVStream& video);
 
-/// All but what `describe_key_frames` sets. It may read the first frame.
-[[nodiscard]] PictureTraits picture_traits_of(AvInput& film, AVStream& video);
+/// Null for another codec. It is valid until the next packet is read.
+[[nodiscard]] const AVPacket* first_h264_key_frame(AvInput& film, const AVStream& video);
+
+/// Whether the film has a track or messages in which cameras log their position. A camera may find
+/// its satellites late in a recording, so the log's content is not looked at.
+[[nodiscard]] bool has_camera_log(const AvInput& film, const AVPacket* key_frame);
+
+/// All but what `describe_key_frames` sets.
+[[nodiscard]] PictureTraits picture_traits_of(const AvInput& film, AVStream& video,
+                                              const AVPacket* key_frame);
 
 /// Sets the lists of sounds and subtitles.
 void describe_tracks(const AvInput& film, ItemDetails& details);
