@@ -137,9 +137,6 @@ std::optional<Verdict> MachineSteps::kernel() const {
   if (const auto fit = sandbox::check_kernel(); !fit) {
     return verdict_on(Status::broken, fit.error().detail);
   }
-  if (const auto confined = sandbox::check_landlock(); !confined && !nodes_.empty()) {
-    return verdict_on(Status::warning, confined.error().detail);
-  }
   return std::nullopt;
 }
 
@@ -199,10 +196,6 @@ Verdict MachineSteps::cluster() const {
         return {check == "quorum" ? Status::broken : Status::warning, message,
                 "`hearth cluster check` lists every problem with its remedy"};
       }
-    }
-    if (const auto& relay = status.value().relay; relay && relay->draining) {
-      return {Status::warning, "the super-peer is draining, so it takes no homes",
-              "run `hearth node undrain` when the maintenance is over"};
     }
     verdict = {Status::ok, "the processes of this server report no problem"};
   }

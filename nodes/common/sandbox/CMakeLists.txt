@@ -14,12 +14,14 @@ add_library(late_arguments MODULE late_arguments.c)
 target_compile_definitions(late_arguments PRIVATE _GNU_SOURCE)
 add_library(inherited_input MODULE inherited_input.c)
 target_compile_options(inherited_input PRIVATE -U_FORTIFY_SOURCE)
+add_library(no_opening MODULE no_opening.c)
+target_compile_definitions(no_opening PRIVATE _GNU_SOURCE)
 set(embed_script "${CMAKE_SOURCE_DIR}/.ci/cmake/embed_files.cmake")
 add_custom_command(OUTPUT embedded_files.cpp
   COMMAND "${CMAKE_COMMAND}" -DOUT=embedded_files.cpp
-    "-DFILES=$<TARGET_FILE:inherited_input>;$<TARGET_FILE:late_arguments>"
+    "-DFILES=$<TARGET_FILE:inherited_input>;$<TARGET_FILE:late_arguments>;$<TARGET_FILE:no_opening>"
     -DFOLDER=nodes/common/sandbox -DNAMESPACE=sandbox -P "${embed_script}"
-  DEPENDS inherited_input late_arguments "${embed_script}" VERBATIM)
+  DEPENDS inherited_input late_arguments no_opening "${embed_script}" VERBATIM)
 
 add_executable(hearth-sandbox sandbox_main.cpp "${CMAKE_CURRENT_BINARY_DIR}/embedded_files.cpp")
 target_link_libraries(hearth-sandbox PRIVATE hearth::node_sandbox)

@@ -54,21 +54,6 @@ std::string confinement_failure() {
 
 }  // namespace
 
-Result<void> check_landlock() {
-  if (has_landlock()) {
-    return {};
-  }
-  // A boot parameter helps only if Landlock is compiled in. Source: landlock_create_ruleset(2).
-  const bool is_off = errno == EOPNOTSUPP;
-  return Error{ErrorCode::not_found,
-               std::string(is_off ? "Landlock is turned off" : "Landlock is missing or forbidden") +
-                   ", so a file that takes over a decoder can read all that the home can, its keys "
-                   "too: add only media that you trust, or " +
-                   (is_off ? "add landlock to the lsm= boot parameter"
-                           : "use a kernel that was built with Landlock, which those of Raspberry "
-                             "Pi OS are not. A container must allow its system calls")};
-}
-
 Result<void> check_kernel() {
   std::string missing;
   for (const auto& [name, is_there] : {std::pair{"openat2", has_openat2()},

@@ -8,7 +8,4 @@ namespace hearth::sandbox {
 /// Error: `not_found`, worded as "cause: remedy", with the name of every missing kernel feature.
 [[nodiscard]] Result<void> check_kernel();
 
-/// Error: `not_found`, worded as "cause: remedy", if the sandbox cannot limit which files are read.
-[[nodiscard]] Result<void> check_landlock();
-
 }  // namespace hearth::sandbox

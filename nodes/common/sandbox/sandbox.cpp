@@ -100,10 +100,11 @@ Result<void> confine(const Policy& policy) {
   if (::prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) != 0 || !limit_resources(policy)) {
     return confinement_error("resource limits", errno);
   }
-  if (has_landlock() && !restrict_files(policy)) {
+  const bool uses_landlock = has_landlock();
+  if (uses_landlock && !restrict_files(policy)) {
     return confinement_error("the Landlock rules", errno);
   }
-  if (const int failure = filter_syscalls(!policy.program.empty()); failure != 0) {
+  if (const int failure = filter_syscalls(!policy.program.empty(), uses_landlock); failure != 0) {
     return confinement_error("the seccomp filter", failure);
   }
   return {};

@@ -39,7 +39,8 @@ struct Policy {
 /// ptrace. After an error the process must not parse untrusted data.
 [[nodiscard]] Result<void> confine(const Policy& policy);
 
-/// Without Landlock, `confine` cannot restrict which files are read. Everything else still holds.
+/// Without Landlock, a confined process can open no file at all, so it must load its modules first.
+/// The exception is a process with a `Policy::program`, which must preload no_opening.c into that.
 [[nodiscard]] bool has_landlock();
 
 }  // namespace hearth::sandbox

@@ -12,8 +12,10 @@
 #include <cstdint>
 #include <cstdio>
 #include <cstdlib>
+#include <cstring>
 #include <fcntl.h>
 #include <filesystem>
+#include <link.h>
 #include <string>
 #include <string_view>
 #include <sys/mman.h>
@@ -52,6 +54,24 @@ bool cannot_be_reopened(const std::string& path) {
   return ::read(file.get(), &first, 1) < 0;
 }
 
+/// A static program or a script would ignore LD_PRELOAD.
+bool has_dynamic_loader(const std::filesystem::path& program) {
+  const hearth::UniqueFd file(::open(program.c_str(), O_RDONLY | O_CLOEXEC));
+  ElfW(Ehdr) header{};
+  if (::pread(file.get(), &header, sizeof header, 0) != sizeof header ||
+      std::memcmp(header.e_ident, ELFMAG, SELFMAG) != 0) {
+    return false;
+  }
+  ElfW(Phdr) segment{};
+  for (std::size_t index = 0; index < header.e_phnum && segment.p_type != PT_INTERP; ++index) {
+    const auto offset = static_cast<off_t>(header.e_phoff + index * sizeof segment);
+    if (::pread(file.get(), &segment, sizeof segment, offset) != sizeof segment) {
+      return false;
+    }
+  }
+  return segment.p_type == PT_INTERP;
+}
+
 }  // namespace
 
 int main(int argc, char** argv) {
@@ -86,11 +106,22 @@ int main(int argc, char** argv) {
   auto preloads = std::string_view(argv[argc - 1]).starts_with(sandbox::late_arguments_option)
                       ? preloaded(open_library("liblate_arguments.so"))
                       : "";
+  const bool has_landlock = sandbox::has_landlock();
+  if (!has_landlock) {
+    const auto filter = preloaded(open_library("libno_opening.so"));
+    if (filter.empty()) {
+      fail(sandbox::exit_not_confined, "cannot preload the second seccomp filter");
+    }
+    if (!has_dynamic_loader(program)) {
+      fail(sandbox::exit_not_executed, "without Landlock, PROGRAM must be linked dynamically");
+    }
+    preloads += filter;
+  }
   const auto confined = sandbox::confine(policy);
   if (!confined) {
     fail(sandbox::exit_not_confined, confined.error().detail);
   }
-  if (std::ranges::any_of(policy.readable, cannot_be_reopened)) {
+  if (!has_landlock || std::ranges::any_of(policy.readable, cannot_be_reopened)) {
     preloads += preloaded(input_library);
   }
   if (!preloads.empty()) {

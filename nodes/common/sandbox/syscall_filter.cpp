@@ -3,6 +3,7 @@
 #include <cerrno>
 #include <fcntl.h>
 #include <initializer_list>
+#include <linux/seccomp.h>
 #include <memory>
 #include <sched.h>
 #include <seccomp.h>
@@ -47,7 +48,7 @@ scmp_arg_cmp opens_read_only(unsigned index) {
 
 }  // namespace
 
-int filter_syscalls(bool allows_exec) {
+int filter_syscalls(bool allows_exec, bool is_under_landlock) {
   const std::unique_ptr<void, void (*)(void*)> filter(::seccomp_init(SCMP_ACT_ERRNO(ENOSYS)),
                                                       ::seccomp_release);
   if (!filter) {
@@ -66,8 +67,14 @@ int filter_syscalls(bool allows_exec) {
   for (std::string name; names >> name;) {
     allow(name.c_str(), {});
   }
-  allow("open", {opens_read_only(1)});
-  allow("openat", {opens_read_only(2)});
+  if (is_under_landlock || allows_exec) {
+    allow("open", {opens_read_only(1)});
+    allow("openat", {opens_read_only(2)});
+  }
+  if (!is_under_landlock && allows_exec) {
+    allow("seccomp",
+          {argument_is(0, SECCOMP_SET_MODE_FILTER), argument_is(1, SECCOMP_FILTER_FLAG_TSYNC)});
+  }
   allow("clone", {{0, SCMP_CMP_MASKED_EQ, CLONE_THREAD, CLONE_THREAD}});
   allow("kill", {argument_is(0, ::getpid())});
   allow("tgkill", {argument_is(0, ::getpid())});

@@ -141,6 +141,9 @@ int run_probe_worker(int socket) {
   ::mallopt(M_MMAP_THRESHOLD, 4 << 20);
   ::mallopt(M_TRIM_THRESHOLD, 8 << 20);
   ::setenv("TZ", "UTC0", 1);  // LibRaw reads a camera's clock as local time.
+  if (!sandbox::has_landlock()) {
+    load_picture_modules();
+  }
   if (!sandbox::confine({.readable = {vips_library_folder()},
                          .memory_bytes_max = memory_bytes_max,
                          .cpu_s_max = cpu_s_max})) {

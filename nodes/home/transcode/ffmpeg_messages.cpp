@@ -44,7 +44,8 @@ Error error_of_exit(int status) {
   }
   if (status == sandbox::exit_not_executed) {
     return {ErrorCode::converter_missing,
-            "FFmpeg does not start in the home's sandbox: use a binary, not a script or a snap"};
+            "FFmpeg does not start in the home's sandbox: use a binary, not a script or a snap. "
+            "Without Landlock, it must be linked dynamically"};
   }
   if (status == 0) {
     return {ErrorCode::not_convertible,

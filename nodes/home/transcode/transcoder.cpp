@@ -1,7 +1,5 @@
 #include "nodes/home/transcode/transcoder.hpp"
 
-#include "nodes/common/sandbox/kernel_check.hpp"
-#include "nodes/common/support/monitoring/logging.hpp"
 #include "nodes/home/transcode/job_table.hpp"
 
 #include <utility>
@@ -23,11 +21,7 @@ void Output::read(std::size_t bytes_max, OnRead done) {
   }
 }
 
-Transcoder::Transcoder(Options options) : table_(std::make_shared<JobTable>(std::move(options))) {
-  if (const auto confined = sandbox::check_landlock(); !confined) {
-    logs::warning("sandbox.no_landlock", confined.error().detail);
-  }
-}
+Transcoder::Transcoder(Options options) : table_(std::make_shared<JobTable>(std::move(options))) {}
 
 Transcoder::~Transcoder() {
   table_->stop();

@@ -1,5 +1,6 @@
 """A home on people's own computers: old kernels, sleeping disks, and starting at boot."""
 
+import concurrent.futures
 import ctypes
 import errno
 import json
@@ -13,11 +14,13 @@ import unittest
 import unittest.mock
 import urllib.request
 
+from access.placed_media import streamed
 from clocks import Clocks
 from cluster import ALBUM, MEDIA, PROGRAM, timed, wait_for
-from ffmpeg_tools import make
+from ffmpeg_tools import make, probe
 from harness import NOT_FOUND, Site
 from home.plain_site import PlainHome, PlainHomeTest, folder_with_song
+from library.catalogue.heif_bytes import colour_of, red_photo
 from suite import PATIENCE
 
 SECCOMP_ALLOW, SECCOMP_ERRNO = 0x7FFF0000, 0x50000
@@ -74,12 +77,50 @@ class ComputerTest(PlainHomeTest):
                 self.assertEqual(report["broken"], "kernel")
                 self.assertIn(name, report["steps"][0]["detail"])
 
-    def test_the_doctor_says_what_is_open_without_landlock_and_what_helps(self):
-        self.start("--standalone", "--media", self.music)
-        for error, remedy in ((errno.ENOSYS, "built with Landlock"), (errno.EOPNOTSUPP, "lsm=")):
-            done = self.without("landlock_create_ruleset", error, "doctor")
-            self.assertRegex(done.stdout, f"(?s)warning +sandbox .*its keys.*{remedy}")
-            self.assertEqual("lsm=" in done.stdout, remedy == "lsm=")
+    def test_without_landlock_ffmpeg_opens_nothing_but_its_input(self):
+        ffmpeg = shutil.which("ffmpeg")
+
+        def dump(path, program=ffmpeg):
+            with secret.open("rb") as opened:
+                return subprocess.run(
+                    [pathlib.Path(PROGRAM).with_name("hearth-sandbox"), str(os.getpid()), program,
+                     "-nostdin", "-f", "data", "-i", path, "-map", "0", "-f", "data", "-"],
+                    stdin=opened, capture_output=True, timeout=PATIENCE, check=False,
+                    preexec_fn=lambda: forbid("landlock_create_ruleset", errno.ENOSYS))
+
+        secret, script = self.work / "token", self.work / "ffmpeg"
+        secret.write_text("open sesame")
+        self.assertEqual(dump("/proc/self/fd/0").stdout, b"open sesame")
+        for path in (secret, f"/proc/self/root{secret}", "/dev/stdin"):
+            done = dump(path)
+            self.assertEqual(done.stdout, b"")
+            self.assertIn(b"Permission denied", done.stderr)
+        script.write_text("#!/bin/sh\n")
+        script.chmod(0o755)
+        self.assertIn(b"linked dynamically", dump(secret, script).stderr)
+
+    def test_without_landlock_all_media_converts(self):
+        def fetch(url):
+            with urllib.request.urlopen(url, timeout=PATIENCE) as answer:
+                return answer.read()
+
+        (self.music / "Bay.heic").write_bytes(red_photo(self.work, (640, 480), (320, 240)))
+        for part in (1, 2):
+            make(self.music / f"Long Day (2004) cd{part}.mkv",
+                 ["color=s=64x36:r=5:d=4", "sine=d=4"], "-c:v mpeg4")
+        (self.music / "Long Day (2004).de.srt").write_bytes(
+            "1\n00:00:01,000 --> 00:00:02,000\nSchöne Grüße aus München\n".encode("cp1252"))
+        # A filter binds only its thread, and the processes that this starts.
+        starter = self.enterContext(concurrent.futures.ThreadPoolExecutor(
+            1, initializer=forbid, initargs=("landlock_create_ruleset", errno.ENOSYS)))
+        starter.submit(self.start, "--standalone", "--media", self.music).result()
+        (photo,), (film,), (song,) = map(self.pc.settle().view, ("photos", "films", "tracks"))
+        film = self.pc.call("GET", f"items/{film['id']}")
+        self.assertEqual(colour_of(fetch(f"{photo['thumbnailUrl']}?size=640")), "red")
+        self.assertEqual(len(probe(streamed(fetch, film["hlsUrl"]))["video"]["times"]), 40)
+        self.assertIn("Grüße", fetch(film["subtitles"][0]["url"]).decode())
+        self.assertEqual(probe(fetch(f"{song['transcodeUrl']}?format=opus"))["container"], "ogg")
+        self.assertNotIn("Landlock", self.pc.log())
 
     def test_windows_paths_and_shares_are_understood_or_explained(self):
         page = self.start("--standalone")

@@ -24,6 +24,8 @@ struct UnrefObject {
 using ImagePtr = std::unique_ptr<VipsImage, UnrefObject>;
 using SourcePtr = std::unique_ptr<VipsSource, UnrefObject>;
 
+GModule* heif_module = nullptr;
+
 bool start_vips() {
   // Keeps libvips from finding its modules. Those for ImageMagick, PDF and OpenSlide would triple
   // its start-up time, so only the one for HEIF is loaded, by name.
@@ -40,7 +42,7 @@ bool start_vips() {
   }
   const auto heif = fmt::format("{}/vips-modules-{}.{}/vips-heif.so", libraries, vips_version(0),
                                 vips_version(1));
-  g_module_open(heif.c_str(), G_MODULE_BIND_LAZY);
+  heif_module = g_module_open(heif.c_str(), G_MODULE_BIND_LAZY);
   vips_concurrency_set(1);
   vips_cache_set_max(0);
   vips_operation_block_set("VipsForeignLoad", TRUE);
@@ -178,6 +180,20 @@ Bytes thumbnail_jpeg(Thumbnail thumbnail, Input* input, int orientation, Picture
 }
 
 }  // namespace
+
+void load_picture_modules() {
+  // libheif loads the plugins for its codecs in `heif_init`. The prober is not linked with it.
+  struct HeifError {
+    int code;
+    int subcode;
+    const char* message;
+  };
+  void* init = nullptr;
+  if (vips_is_ready() && heif_module != nullptr &&
+      g_module_symbol(heif_module, "heif_init", &init) != 0) {
+    reinterpret_cast<HeifError (*)(void*)>(init)(nullptr);
+  }
+}
 
 std::string vips_library_folder() {
   Dl_info library{};

@@ -35,6 +35,8 @@ struct PictureHeader {
 
 /// The folder from which libvips was loaded. It must stay readable for HEIF and AVIF.
 [[nodiscard]] std::string vips_library_folder();
+/// Loads now what the first picture would load, for a process that will be unable to open files.
+void load_picture_modules();
 
 /// Reads JPEG, PNG, GIF, WebP, TIFF, HEIF, AVIF and Radiance. All other loaders are blocked.
 [[nodiscard]] std::optional<PictureHeader> read_picture_header(const ByteSource& picture);

@@ -2,16 +2,23 @@
 
 #include <gtest/gtest.h>
 
+#include <array>
+#include <cerrno>
 #include <csignal>
+#include <cstddef>
 #include <cstdlib>
 #include <fcntl.h>
 #include <filesystem>
 #include <fstream>
 #include <functional>
+#include <linux/filter.h>
+#include <linux/seccomp.h>
 #include <string>
+#include <sys/prctl.h>
 #include <sys/resource.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
+#include <sys/syscall.h>
 #include <sys/wait.h>
 #include <thread>
 #include <unistd.h>
@@ -55,6 +62,9 @@ class Sandbox : public ::testing::Test {
 };
 
 TEST_F(Sandbox, AThreadReadsTheInput) {
+  if (!has_landlock()) {
+    GTEST_SKIP() << "the kernel has no Landlock";
+  }
   const auto reads = [this] {
     std::string word;
     std::thread([&] { std::ifstream(input_) >> word; }).join();
@@ -69,6 +79,24 @@ TEST_F(Sandbox, NoOtherFileIsReadable) {
   }
   EXPECT_TRUE(forbids([this] { return ::open(other_.c_str(), O_RDONLY) >= 0; }));
   EXPECT_TRUE(forbids([this] { return ::open(folder_.c_str(), O_RDONLY) >= 0; }));
+}
+
+TEST_F(Sandbox, WithoutLandlockNoFileCanBeOpened) {
+  const auto is_refused = [this] {
+    std::array<sock_filter, 4> rules{{
+        BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(seccomp_data, nr)),
+        BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, SYS_landlock_create_ruleset, 0, 1),
+        BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ERRNO | ENOSYS),
+        BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ALLOW),
+    }};
+    const sock_fprog old_kernel{rules.size(), rules.data()};
+    const int input = ::open(input_.c_str(), O_RDONLY);
+    char first = 0;
+    return ::prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) == 0 &&
+           ::prctl(PR_SET_SECCOMP, SECCOMP_MODE_FILTER, &old_kernel) == 0 && !has_landlock() &&
+           confine({}) && ::open(other_.c_str(), O_RDONLY) < 0 && ::read(input, &first, 1) == 1;
+  };
+  EXPECT_TRUE(succeeds(is_refused, false));
 }
 
 TEST_F(Sandbox, NothingCanBeChanged) {
