@@ -1,5 +1,7 @@
 // One film is one card: the home or the person picks its version, and its parts play as one film.
 
+import assert from "node:assert/strict";
+import { renameSync } from "node:fs";
 import { test } from "node:test";
 import { button, find, inspect, open, phone, plays, says, site, until } from "./browser";
 
@@ -41,6 +43,32 @@ test("a version is chosen on the film's page", async () => {
   await choice.selectOption(await choice.getByText(/^Large/).getAttribute("value"));
   await play();
   await shows(180);
+  await page.goBack();
+});
+
+test("a film whose sound file is deleted goes on at its place with its own sound", async (t) => {
+  const [dub, away] = ["Films/Two Cuts (2016) - Small.de.ac3", "../dub"].map(
+    (name) => `${site.media}/${name}`,
+  ) as [string, string];
+  const deleted = Promise.withResolvers<void>();
+  // The player must not have the later segments yet.
+  await page.route(/segment.*startMs=[2-5]\d{4}&/, (route) =>
+    deleted.promise.then(() => route.continue()),
+  );
+  const choice = page.getByLabel("Version");
+  await choice.selectOption(await choice.getByText(/^Small/).getAttribute("value"));
+  const segment = page.waitForRequest(/segment.*sound=1/);
+  await play();
+  await segment;
+  await plays(page, 0.1, "video");
+  await page.getByRole("slider", { name: "Position" }).last().fill("40");
+  const refused = page.waitForResponse((answer) => answer.status() === 409);
+  renameSync(dub, away);
+  t.after(() => renameSync(away, dub));
+  deleted.resolve();
+  await refused;
+  const { time, source } = await plays(page, 40.1, "video");
+  assert.ok(time < 50 && !source.startsWith("blob:"), `${source} plays at ${time}`);
   await page.goBack();
 });
 

@@ -10,6 +10,7 @@
 #include "nodes/home/media/whole_fetch.hpp"
 
 #include <fmt/format.h>
+#include <functional>
 #include <nlohmann/json.hpp>
 #include <string>
 #include <utility>
@@ -18,18 +19,23 @@ namespace hearth::gateway {
 
 namespace {
 
-std::string segment_url(const home::Rendition& segment) {
+std::string stamp_query(const home::Item& item) {
+  const auto stamp = media::film_stamp(item);
+  return stamp.empty() ? "" : "&stamp=" + stamp;
+}
+
+std::string segment_url(const std::string& stamp, const home::Rendition& segment) {
   std::string_view file = "segment.ts";
   if (segment.format != home::RenditionFormat::hls_segment) {
     file = segment.format == home::RenditionFormat::hls_header ? "header.mp4" : "segment.m4s";
   }
-  return fmt::format("{}?{}", file, film_query(segment));
+  return fmt::format("{}?{}{}", file, film_query(segment), stamp);
 }
 
-std::string playlist_url(const home::Rendition& rendition) {
+std::string playlist_url(const std::string& stamp, const home::Rendition& rendition) {
   return rendition.format == home::RenditionFormat::webvtt
              ? fmt::format("subtitle.m3u8?track={}", rendition.subtitle)
-             : "index.m3u8?" + film_query(rendition);
+             : "index.m3u8?" + film_query(rendition) + stamp;
 }
 
 Result<std::string> master_playlist(const home::Item& item, const http::Query& query,
@@ -42,7 +48,8 @@ Result<std::string> master_playlist(const home::Item& item, const http::Query& q
       shown && query.find("track")) {
     subtitles.shown = shown.value();
   }
-  return media::hls_variants(item, best, subtitles, playlist_url);
+  return media::hls_variants(item, best, subtitles,
+                             std::bind_front(playlist_url, stamp_query(item)));
 }
 
 void serve_subtitle_segment(media::MediaSource& library, const media::Fetch& fetch,
@@ -65,12 +72,13 @@ http::Response segment_list(const home::Item& film, const home::Rendition& cut,
                             const std::vector<std::uint64_t>& key_frames_ms) {
   constexpr std::uint64_t ticks_per_ms = 90;
   nlohmann::ordered_json list{{"timelineStartMs", media::hls_first_timestamp / ticks_per_ms}};
+  const auto stamp = stamp_query(film);
   const auto listed =
-      media::hls_playlist(film, cut, key_frames_ms, [&list](const home::Rendition& file) {
+      media::hls_playlist(film, cut, key_frames_ms, [&](const home::Rendition& file) {
         if (file.format == home::RenditionFormat::hls_header) {
-          list["header"] = segment_url(file);
+          list["header"] = segment_url(stamp, file);
         } else {
-          list["segments"].push_back(segment_url(file));
+          list["segments"].push_back(segment_url(stamp, file));
         }
         return std::string();
       });
@@ -103,8 +111,9 @@ void serve_hls_text(media::MediaSource& library, const HlsText& wanted,
       } else if (is_json) {
         exchange->respond(segment_list(film, cut, times.value()));
       } else {
+        const auto url_of = std::bind_front(segment_url, stamp_query(film));
         exchange->respond(
-            media::hls_response(media::hls_playlist(film, cut, times.value(), segment_url)));
+            media::hls_response(media::hls_playlist(film, cut, times.value(), url_of)));
       }
     };
     media::fetch_key_frames(library, home, item, answer);

@@ -8,6 +8,7 @@
 #include "nodes/home/api/hls_routes.hpp"
 #include "nodes/home/api/music_json.hpp"
 #include "nodes/home/api/rendition_query.hpp"
+#include "nodes/home/media/hls_playlist.hpp"
 #include "nodes/home/media/key_frames.hpp"
 #include "nodes/home/media/serve_archive.hpp"
 #include "nodes/home/media/serve_media.hpp"
@@ -40,16 +41,21 @@ void serve_rendition(http::EventLoop& loop, media::MediaSource& library, const M
   const auto serve = [&loop, &library, name, file, query,
                       exchange](const Result<home::Item>& item) {
     const auto rendition = item ? rendition_named(file, *query, item.value()) : item.error();
-    if (!rendition) {
+    const auto stamp = query->find("stamp").value_or("");
+    if (item && !stamp.empty() && stamp != media::film_stamp(item.value())) {
+      exchange->respond(http::problem_of(media::film_replaced()));
+    } else if (!rendition) {
       exchange->respond(http::problem_of(rendition.error()));
     } else if (is_hls_text(file)) {
       serve_hls_text(library, {name.home, item.value(), file, *query, rendition.value()}, exchange);
     } else {
-      const auto send = [&loop, &library, name, exchange, item, rendition](std::uint64_t start_ms) {
+      const auto send = [&loop, &library, name, exchange, item, rendition,
+                         stamp](std::uint64_t start_ms) {
         media::Fetch fetch{name.home, name.item, home::StreamPart::media, {}};
         fetch.rendition = rendition.value();
         fetch.rendition.start_ms = start_ms;
-        media::serve_media(loop, library, std::move(fetch), exchange, {.item = item.value()});
+        media::serve_media(loop, library, std::move(fetch), exchange,
+                           {.item = item.value(), .film_stamp = stamp});
       };
       // Subtitles begin where the stream with the same query does.
       const bool is_subtitle = file.starts_with("subtitle.");

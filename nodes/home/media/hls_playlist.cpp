@@ -1,5 +1,6 @@
 #include "nodes/home/media/hls_playlist.hpp"
 
+#include "actors/library/names/stable_hash.hpp"
 #include "messages/home/copied_segment.hpp"
 #include "nodes/common/http/problem.hpp"
 #include "nodes/home/media/encoding.hpp"
@@ -122,6 +123,24 @@ std::vector<std::uint64_t> hls_cuts_from(const home::Item& item, const home::Ren
   std::ranges::sort(cuts_ms);
   cuts_ms.erase(std::unique(cuts_ms.begin(), cuts_ms.end()), cuts_ms.end());
   return cuts_ms;
+}
+
+std::string film_stamp(const home::Item& film) {
+  if (film.kind != home::ItemKind::video) {
+    return {};
+  }
+  auto facts = fmt::format("{} {}", film.size, film.duration_ms);
+  for (const auto& part : film.parts) {
+    facts += fmt::format(" {}", part.duration_ms);
+  }
+  for (const auto& sound : film.details.sounds) {
+    facts += fmt::format(",{} {} {} {}", sound.file, sound.codec, sound.channels, sound.language);
+  }
+  return fmt::format("{:08x}", static_cast<std::uint32_t>(home::stable_hash(facts)));
+}
+
+Error film_replaced() {
+  return {ErrorCode::item_changed, "the film's files have changed: ask for its playlist again"};
 }
 
 std::string hls_subtitle_playlist(std::uint64_t duration_ms, std::string_view url) {

@@ -35,6 +35,13 @@ using RenditionUrl = std::function<std::string(const home::Rendition&)>;
     const home::Item& item, const home::Rendition& segment,
     std::span<const std::uint64_t> key_frames_ms);
 
+/// A digest of what the URLs in a film's playlists rely on: its size, its parts and its sound
+/// tracks. Each URL carries it, so that none is answered from a replacement. A file that is only
+/// touched or moved keeps it. It is empty for a song.
+[[nodiscard]] std::string film_stamp(const home::Item& film);
+/// The error of a URL with another stamp.
+[[nodiscard]] Error film_replaced();
+
 /// The playlist of a subtitle track, which is a single WebVTT segment.
 [[nodiscard]] std::string hls_subtitle_playlist(std::uint64_t duration_ms, std::string_view url);
 

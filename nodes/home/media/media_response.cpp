@@ -5,6 +5,7 @@
 #include "nodes/common/http/problem.hpp"
 #include "nodes/home/media/encoding.hpp"
 #include "nodes/home/media/film_encoding.hpp"
+#include "nodes/home/media/hls_playlist.hpp"
 
 #include <algorithm>
 #include <array>
@@ -114,7 +115,7 @@ void MediaResponse::start() {
   } else if (is_transcoded(rendition.format) && is_head) {
     fetch(home::size_unknown, home::size_unknown);
   } else if (name_.part == home::StreamPart::media &&
-             name_.rendition.format == home::RenditionFormat::original) {
+             (rendition.format == home::RenditionFormat::original || is_stamped())) {
     look_up();
   } else {
     fetch(options_.continues_at, 0);  // only the stream's header tells how large a cover is
@@ -144,6 +145,10 @@ void MediaResponse::finish() {
   if (const auto on_done = std::exchange(options_.on_done, nullptr)) {
     on_done();
   }
+}
+
+bool MediaResponse::is_stamped() const {
+  return is_hls(name_.rendition.format) && !options_.film_stamp.empty();
 }
 
 void MediaResponse::look_up() {
@@ -185,6 +190,15 @@ void MediaResponse::on_item(const Result<home::Item>& answer) {
   const auto& item = answer.value();
   if (item.kind == home::ItemKind::container) {
     on_failed({ErrorCode::item_unknown, "this item has no bytes"});
+    return;
+  }
+  if (is_stamped() && film_stamp(item) != options_.film_stamp) {
+    refuse(film_replaced());
+    return;
+  }
+  if (is_stamped()) {
+    version_ = item.version;  // If the home has another one by now, the stamp is compared again.
+    fetch(0, 0);
     return;
   }
   // The catalogue may be older than the file. Whatever is said of it, bytes or none, the home has
@@ -375,6 +389,10 @@ void MediaResponse::on_failed(const Error& error) {
     abort();
   } else if (is_recalled_ && is_outdated(error)) {
     again();
+  } else if (is_stamped() &&
+             (error.code == ErrorCode::value_invalid || error.code == ErrorCode::range_invalid) &&
+             !std::exchange(looked_again_, true)) {
+    again();  // The caller's item may still have had a sound file or a part that is gone.
   } else if (is_recalled_ && kind_of(error.code) == ErrorKind::transient) {
     library_.show(name_.home, name_.item, guarded([this, error](const Result<home::Item>& answer) {
                     refuse(answer ? error : answer.error());

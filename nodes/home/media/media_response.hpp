@@ -48,6 +48,7 @@ class MediaResponse final : public StreamConsumer,
     };
   }
 
+  [[nodiscard]] bool is_stamped() const;
   void look_up();
   void ask_why_slow();
   void on_item(const Result<home::Item>& answer);

@@ -8,6 +8,7 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <string>
 
 namespace hearth::media {
 
@@ -22,6 +23,8 @@ struct ServeOptions {
   std::function<void()> on_done = {};
   /// The byte at which a converted film continues, after a transfer of it was cut.
   std::uint64_t continues_at = 0;
+  /// The `film_stamp` in the URL of an HLS segment. Empty: any file will do.
+  std::string film_stamp = {};
 };
 
 /// ServedMedia is a handle on an answer in progress. Dropping it has no effect.

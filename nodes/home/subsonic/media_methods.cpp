@@ -152,7 +152,9 @@ void serve_item(const CallPtr& call, const home::Item& item, media::Fetch fetch,
   fetch.item = item.id;
   media::serve_media(call->loop(), *call->caller().source, std::move(fetch),
                      std::make_shared<MediaExchange>(call),
-                     {.fields = std::move(fields), .item = item});
+                     {.fields = std::move(fields),
+                      .item = item,
+                      .film_stamp = std::string(call->parameters().text("stamp"))});
 }
 
 void add_media_methods(Methods& methods) {

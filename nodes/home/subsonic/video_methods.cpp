@@ -153,11 +153,11 @@ home::Rendition hls_rendition(const home::Item& item, media::PlaybackChoices cho
 
 void send_hls_segments(const CallPtr& call, const home::Item& item,
                        const media::PlaybackChoices& choices) {
-  const auto url_of = [id = to_text(item.id),
+  const auto url_of = [id = to_text(item.id), stamp = media::film_stamp(item),
                        query = repeated_query(call->parameters())](const home::Rendition& part) {
     // Some players insist on a known extension at the end of a segment's URL.
-    return fmt::format("getTranscodeStream?mediaId={}&transcodeParams={}{}&suffix=.{}", id,
-                       rendition_token(part), query,
+    return fmt::format("getTranscodeStream?mediaId={}&transcodeParams={}{}{}&suffix=.{}", id,
+                       rendition_token(part), stamp.empty() ? "" : "&stamp=" + stamp, query,
                        part.format == home::RenditionFormat::hls_segment ? "ts" : "mp4");
   };
   auto rendition = hls_rendition(item, choices);

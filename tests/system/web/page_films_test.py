@@ -47,7 +47,7 @@ class PhoneTest(PageSite):
                   chromiumFlag="--host-resolver-rules=MAP attic.local 127.0.0.1")
 
     def test_versions_and_parts(self):
-        run_steps("versions", login=invitation(self.pc))
+        run_steps("versions", login=invitation(self.pc), media=str(self.work / "Media"))
 
 
 class TimelineTest(PageSite):

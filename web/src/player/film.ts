@@ -12,7 +12,7 @@ import { tell } from "../state/notices";
 import { limitNamed, qualityNames, qualityNow } from "../state/preferences";
 import { copyOf, isLocked } from "../store/copies";
 import { abilities, isSafari, needsHlsLibrary, receiverAbilities } from "./abilities";
-import { diagnose, retryDelay } from "../requests/diagnosis";
+import { diagnose, hasSameTracks, retryDelay } from "../requests/diagnosis";
 import { isStranded, routed, wifiOrigin } from "../requests/wifi";
 import { keptPlan } from "./film_copy";
 import { hasReceiver, showSubtitles, video } from "./film_element";
@@ -474,7 +474,10 @@ export class Film {
       return this.play({ needsClosedGops: false });
     if ("error" in found)
       return this.waitOrFail(found.error, () => this.recover("connection", url));
+    if (!hasSameTracks(this.item, found.item))
+      this.choices.value = { ...this.choices.peek(), sound: undefined, subtitle: undefined };
     this.item = found.item;
+    this.playing = asVersion(this.item, this.playing.id);
     if (found.verdict === "renewed" || this.tries > 0) return this.load();
     const failure = { cause, seconds: this.position, hasFallback: this.atLeast !== "convert" };
     const { step, delayMs, failures } = recovery(this.failures, failure);

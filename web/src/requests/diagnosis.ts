@@ -29,6 +29,17 @@ export async function probe(url: string): Promise<ApiError | undefined> {
   }
 }
 
+const tracksOf = (item: Item): string =>
+  JSON.stringify(
+    (item.versions ?? [item]).map((each) => [
+      each.sounds,
+      each.subtitles?.map(({ language }) => language),
+    ]),
+  );
+
+/** Whether the number of a film's sound track or subtitle means the same in both descriptions. */
+export const hasSameTracks = (one: Item, other: Item): boolean => tracksOf(one) === tracksOf(other);
+
 /** Finds out why `url`, which is one of the item's, did not play. */
 export async function diagnose(item: Item, url: string): Promise<Diagnosis> {
   if (url.startsWith("blob:") || isCopyAddress(url))
@@ -36,11 +47,14 @@ export async function diagnose(item: Item, url: string): Promise<Diagnosis> {
   let error = await probe(url);
   if (!error) return { verdict: "served", item };
   // The URL has expired, or another file has taken the place of this one.
-  if ([401, 403, 404, 410].includes(error.status)) {
+  if ([400, 401, 403, 404, 409, 410].includes(error.status)) {
     try {
       const fresh = await fetchItem(item.home, item.id);
-      if (urlOf(fresh, "media") !== urlOf(item, "media"))
+      if (urlOf(fresh, "media") !== urlOf(item, "media") || !hasSameTracks(fresh, item))
         return { verdict: "renewed", item: fresh };
+      // A film that keeps changing must use up the player's tries, so this is no renewal.
+      if (error.code === "item_changed" && item.kind === "video")
+        return { verdict: "served", item: fresh };
     } catch (refusal) {
       error = refusal as ApiError;
     }

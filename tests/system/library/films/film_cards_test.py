@@ -198,6 +198,31 @@ class FilmCardsTest(FamilySite):
         self.rescan()
         self.assertEqual(self.pitches(self.get(second), 2)[0], 1200)
 
+    def test_the_urls_of_a_playing_film_end_when_its_files_are_others(self):
+        def late_segment(title, query=""):
+            (film,) = (each for each in self.films() if each["title"] == title)
+            first, *_, last = playlist_urls(self.get, film["hlsUrl"] + query)
+            self.get(first)
+            return last
+
+        for name in ("Low Tide (2015)", "Dub (2016)", "Long Day (2004) cd1", "Long Day (2004) cd2"):
+            self.film(f"{name}.mp4", 400, seconds=12)
+        ffmpeg(self.media / "Dub (2016).de.ac3", "-f", "lavfi", "-i", tone(800, 12))
+        self.start()
+        urls = [late_segment("Low Tide"), late_segment("Dub", "?sound=1"), late_segment("Long Day")]
+        (self.media / "Low Tide (2015).mp4").touch()
+        self.rescan()
+        self.get(urls[0])
+        self.film("Low Tide (2015).mp4", 800, "128x72", seconds=12)
+        for name in ("Dub (2016).de.ac3", "Long Day (2004) cd2.mp4"):
+            (self.media / name).unlink()
+        for when in ("before a scan", "after it"):
+            for url in urls:
+                status, _, body = self.owner.send("GET", urllib.parse.urljoin(ORIGIN, url))
+                self.assertEqual((status, b"item_changed" in body), (409, True), (when, url))
+            self.rescan()
+        self.assertEqual(self.pitches(self.get(late_segment("Low Tide")), 1)[0], 800)
+
     def test_queues_and_archives_have_each_film_once_and_whole(self):
         for name in ("S01E01 - 1080p", "S01E01 - 720p", "S01E02 part1", "S01E02 part2",
                      "S01E03 part1", "S01E04"):
