@@ -189,6 +189,8 @@ struct FilmContext {
   std::vector<FilmFacet> collections = {};
   std::vector<FilmFacet> years = {};
   std::vector<FilmFacet> age_ratings = {};
+  std::uint16_t poster_stamp = 0;  ///< It changes when `poster` looks different. Zero: unknown.
+  std::uint16_t backdrop_stamp = 0;
   friend bool operator==(const FilmContext&, const FilmContext&) = default;
 };
 

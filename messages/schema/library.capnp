@@ -169,6 +169,8 @@ struct FilmContext {
   collections @13 :List(FilmFacet) $Codec.max("home::film_facets_max") $Codec.omitEmpty;
   years @14 :List(FilmFacet) $Codec.max("home::film_facets_max") $Codec.omitEmpty;
   ageRatings @15 :List(FilmFacet) $Codec.max("home::film_facets_max") $Codec.omitEmpty;
+  posterStamp @16 :UInt16;
+  backdropStamp @17 :UInt16;
 }
 
 struct CardKeys {

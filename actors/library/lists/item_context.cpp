@@ -111,6 +111,9 @@ Item ItemDescriber::describe(Ref ref) {
     }
   }
   item.context.picture_stamp = picture_stamp_of(items_.view(), item.context.picture);
+  auto& film = item.context.film;
+  film.poster_stamp = picture_stamp_of(items_.view(), film.poster);
+  film.backdrop_stamp = picture_stamp_of(items_.view(), film.backdrop);
   if (ref.is_entry() && !items_.is_folder(ref)) {
     item.context.file_name = name_of(items_.store(), ref.slot());
   }

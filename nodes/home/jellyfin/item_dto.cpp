@@ -9,6 +9,7 @@
 #include "nodes/home/media/film_versions.hpp"
 
 #include <algorithm>
+#include <chrono>
 #include <fmt/format.h>
 
 namespace hearth::jellyfin {
@@ -67,6 +68,13 @@ void add_film_facts(const App& app, const home::Item& item, Json& json) {
   const auto& facts = item.details.film;
   const auto& context = item.context.film;
   add_known(json, "Overview", facts.plot);
+  const auto [year, month, day] = home::tagged_date(item.details, "releasedate");
+  // Apps reject a whole answer for one date that does not exist.
+  if (const auto date = std::chrono::year(static_cast<int>(year)) / std::chrono::month(month) /
+                        std::chrono::day(day);
+      date.ok()) {
+    json["PremiereDate"] = fmt::format("{:04}-{:02}-{:02}T00:00:00.0000000Z", year, month, day);
+  }
   add_known(json, "OfficialRating", facts.credits.age_rating);
   add_known(json, "CommunityRating", static_cast<double>(home::rating_percent(facts.credits)) / 10);
   add_known(json["ProviderIds"], "Tmdb", facts.credits.tmdb_id);
@@ -206,10 +214,13 @@ ItemId picture_of(const home::Item& item, std::string_view type) {
 }
 
 std::string picture_tag(const home::Item& item, const ItemId& picture) {
+  const auto& context = item.context;
+  const auto of_film =
+      picture == context.film.poster ? context.film.poster_stamp : context.film.backdrop_stamp;
   return picture.is_zero()
              ? ""
              : fmt::format("{}{:04x}", to_hex(picture.view().first(4)),
-                           picture == item.context.picture ? item.context.picture_stamp : 0);
+                           picture == context.picture ? context.picture_stamp : of_film);
 }
 
 ItemId genre_id(std::string_view name, bool is_of_music) {

@@ -57,8 +57,9 @@ Source source_in(Parameters& in, const Library* library) {
   }
   Source source;
   for (const auto& list : type_lists) {
-    const bool is_listed =
-        !named.empty() || list.is_child || (is_recursive(in) && list.type != ItemType::season);
+    // In Jellyfin, the folders of artists are children of the library too.
+    const bool is_listed = list.is_child || (list.type == ItemType::artist && !named.empty()) ||
+                           (is_recursive(in) && (list.type != ItemType::season || !named.empty()));
     if (is_listed && (library == nullptr || library->view == list.library)) {
       source.types.insert(list.type);
     }
@@ -68,9 +69,7 @@ Source source_in(Parameters& in, const Library* library) {
 
 Source source_below(Parameters& in, const home::Item& parent) {
   const auto two_levels = [&](ItemType child, ItemType grandchild) -> Source {
-    const bool is_deep =
-        is_recursive(in) || has_word(in.words("includeItemTypes"), name_of(grandchild));
-    return {parent.id, {child, is_deep ? grandchild : child}};
+    return {parent.id, {child, is_recursive(in) ? grandchild : child}};
   };
   switch (parent.collection) {
     case home::Collection::series: return two_levels(ItemType::season, ItemType::episode);

@@ -101,11 +101,9 @@ void describe_sound(const home::SoundTrack& sound, Json& json) {
 }
 
 /// Swiftfin restarts the film for a name that its profile lacks. Kodi makes it a file's extension.
-/// An app that lists neither name expects Jellyfin's own.
+/// Other apps expect Jellyfin's own name, also Findroid, which lists "srt" for external files.
 const char* name_of_srt(const DeviceProfile& profile) {
-  const bool wants_srt = profile.embeds("srt") ||
-                         (!profile.embeds("subrip") && profile.takes_subtitles("srt", "external"));
-  return wants_srt ? "srt" : "subrip";
+  return profile.embeds("srt") ? "srt" : "subrip";
 }
 
 /// Jellyfin calls SRT "subrip", and converts it for an app that does not list that name. Roku

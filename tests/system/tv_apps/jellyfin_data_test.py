@@ -73,10 +73,42 @@ class DataTest(TvSite):
     def test_a_subtitles_codec_names_what_its_url_gives(self) -> None:
         for formats, codec, start in ((["vtt", "srt", "subrip"], "subrip", b"1\n"),
                                       (["vtt", "srt"], "webvtt", b"WEBVTT"),
-                                      (["srt"], "srt", b"1"), ([], "subrip", b"1")):
+                                      (["srt", "ass"], "subrip", b"1"), ([], "subrip", b"1")):
             track = self.source(subtitles_in(*formats))["MediaStreams"][TEXT]
             self.assertEqual((track["Codec"], self.app.fetch(track["DeliveryUrl"])[2][:len(start)]),
                              (codec, start))
+
+    def test_the_library_has_no_songs_outside_its_albums(self) -> None:
+        (music,) = (each["Id"] for each in self.app.call("UserViews")["Items"]
+                    if each["CollectionType"] == "music")
+        self.assertEqual([len(self.app.names(parentId=music, includeItemTypes="Audio", **depth))
+                          for depth in ({"recursive": False}, {"recursive": True}, {})], [0, 2, 2])
+
+    def test_a_replaced_backdrop_or_poster_has_another_tag(self) -> None:
+        self.addCleanup(self.home.rescan)
+        pictures = [self.home.media / name for name in
+                    (f"{FERRY}-fanart.jpg", "Kids/Harbour/fanart.jpg", "Kids/Harbour/poster.jpg")]
+        tags = []
+        for colour in ("red:s=64x36", "blue:s=128x72"):
+            for path in pictures:
+                path.unlink(missing_ok=True)
+                self.addCleanup(make(path, [f"color={colour}"], "-frames 1").unlink,
+                                missing_ok=True)
+            self.home.rescan()
+            film, fog = (self.app.call(f"Items/{each}") for each in (self.ferry, self.ids["Fog"]))
+            tags += [*film["BackdropImageTags"], *fog["ParentBackdropImageTags"],
+                     fog["SeriesPrimaryImageTag"]]
+        self.assertEqual(len(set(tags)), 6, tags)
+
+    def test_an_episode_has_the_day_on_which_it_was_aired(self) -> None:
+        self.addCleanup(self.home.rescan)
+        for name, day in (("01 Pilot", "2011-04-17"), ("02 Fog", "2011-02-31")):
+            nfo = self.home.media / f"Kids/Harbour/Season 1/Harbour S01E{name}.nfo"
+            nfo.write_text(f"<episodedetails><aired>{day}</aired></episodedetails>")
+            self.addCleanup(nfo.unlink)
+        self.home.rescan()
+        self.assertEqual([self.app.call(f"Items/{self.ids[title]}").get("PremiereDate")
+                          for title in ("Pilot", "Fog")], ["2011-04-17T00:00:00.0000000Z", None])
 
     def test_the_older_routes_report_a_place(self) -> None:
         for path, method, seconds in ((f"PlayingItems/{self.ferry}/Progress", "POST", 30),

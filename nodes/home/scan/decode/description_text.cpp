@@ -352,6 +352,10 @@ ProbeAnswer parse_nfo(std::string_view content) {
   answer.readable = true;
   answer.kind = ItemKind::video;
   answer.details.year = nfo_year(root);
+  if (auto date = nfo_field(root, {"aired", "premiered", "releasedate"});
+      leading_number(date) > 1800 && date != "1969-12-31") {
+    answer.details.tags["releasedate"] = date.substr(0, std::string_view("2000-01-31").size());
+  }
   answer.keywords = nfo_keywords(root);
   facts.credits = nfo_credits(root);
   facts.viewing = nfo_viewing(root);
