@@ -80,10 +80,6 @@ bool asks_for_last_plays(const LibraryQuestion& question) {
          (search != nullptr && is_by_last_play(search->parent));
 }
 
-bool is_new_play(const PersonalChange& wanted, const LibraryView& view) {
-  return wanted.is<CountPlay>() && !view.personal().has_applied(wanted.id);
-}
-
 PersonalNotice play_notice(const PersonalChange& play, const LibraryCaller& caller, Item item) {
   const auto now_ms = caller.now.time_since_epoch().count();
   return {PersonalNotice::Kind::played, caller.account, std::move(item),
@@ -196,10 +192,16 @@ Result<LibraryAnswer> LibraryMachine::answer(const LibraryQuestion& question,
     return as_answer(find_folder(*query, view));
   }
   if (wanted != nullptr) {
-    const bool is_play = is_new_play(*wanted, view);
+    const bool is_play = wanted->is<CountPlay>() && !view.personal().has_applied(wanted->id);
     auto changed = personal_.change(*wanted, caller, step);
     if (is_play && changed && !changed.value().items.empty()) {
       effects.notify(play_notice(*wanted, caller, changed.value().items.front()));
+    }
+    if (const auto* queue = std::get_if<SaveQueue>(&wanted->command);
+        queue != nullptr && changed && queue->index < queue->items.size()) {
+      effects.notify({.kind = PersonalNotice::Kind::reached,
+                      .account = caller.account,
+                      .entry = queue->items[queue->index]});
     }
     has_personal_work_ = has_personal_work_ || personal_.has_backlog();
     want_proofs_of_marked_photos();

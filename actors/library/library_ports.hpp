@@ -22,14 +22,16 @@ struct LibraryLimits {
   HomeZone zone = {};
 };
 
-/// Reports a play, or the erasure of a person's data, to services such as scrobbling.
+/// Reports a play, the current entry of a saved queue, or the erasure of a person's data, to
+/// services such as scrobbling.
 struct PersonalNotice {
-  enum class Kind : std::uint8_t { played, erased };
+  enum class Kind : std::uint8_t { played, erased, reached };
   Kind kind = Kind::played;
   AccountId account = {};  ///< Zero: the home's owner.
   Item item = {};          ///< The item that was played. Imported plays cause no notice.
   std::int64_t at_ms = 0;  ///< When the play was counted, or began if `is_beginning`.
   bool is_beginning = false;
+  ItemId entry = {};  ///< The queue's entry that was `reached`.
 };
 
 }  // namespace hearth::home

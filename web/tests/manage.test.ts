@@ -76,6 +76,25 @@ test("the phone sees who is playing", async () => {
   await inspect(own, "activity");
 });
 
+test("a song that is fetched ahead is not named until the queue has reached it", async () => {
+  const [home] = (await ask<Homes>(pc, "homes")).homes;
+  const songs = (await ask<Page>(pc, `homes/${home?.id}/views/tracks`)).items.slice(1, 4);
+  const fetchSong = (at: number) =>
+    pc.evaluate((url) => fetch(url!).then((answer) => answer.status), songs[at]?.mediaUrl);
+  const named = async () =>
+    (await ask<{ plays: { item?: { id: string } }[] }>(pc, `homes/${home?.id}/activity`)).plays.map(
+      ({ item }) => songs.findIndex(({ id }) => id === item?.id),
+    );
+  await fetchSong(0);
+  await fetchSong(1);
+  for (const index of [0, 1]) {
+    await ask(pc, `homes/${home?.id}/queue`, "PUT", { items: songs.map(({ id }) => id), index });
+    await fetchSong(2);
+    assert.deepEqual(await named(), [index]);
+  }
+  await ask(pc, `homes/${home?.id}/queue`, "PUT", { items: [], index: 0 });
+});
+
 test("the phone switches DLNA, and chooses what the family sees there", async () => {
   await go(own, "#/settings/dlna");
   await own.getByLabel("Show the library to TVs").check();

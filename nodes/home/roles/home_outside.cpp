@@ -68,6 +68,9 @@ void HomeOutside::add_routes(http::Router& router, const home::Grant& login) {
 }
 
 void HomeOutside::take(const home::PersonalNotice& notice) {
+  if (notice.kind == home::PersonalNotice::Kind::reached) {
+    return;
+  }
   if (notice.kind == home::PersonalNotice::Kind::played) {
     // A listen bears the time when playing began, and players count a play at a known position.
     const auto heard = media::progress_rule(notice.item).played_from.value_or(Millis{0});
