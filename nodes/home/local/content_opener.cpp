@@ -174,7 +174,8 @@ class ContentOpener::Impl {
 };
 
 ContentOpener::ContentOpener(const ProbeOptions& probe, const ContentOptions& options)
-    : impl_(std::make_unique<Impl>(probe, options)) {}
+    : cache_folder_(options.cache_bytes_max == 0 ? "" : options.cache_folder),
+      impl_(std::make_unique<Impl>(probe, options)) {}
 
 ContentOpener::~ContentOpener() = default;
 

@@ -41,8 +41,11 @@ class ContentOpener final {
   /// Likewise for anything that somebody has asked for, from the request to its last byte.
   [[nodiscard]] bool has_served();
   [[nodiscard]] Activity& activity();
+  /// Empty if there is no cache.
+  [[nodiscard]] const std::filesystem::path& cache_folder() const { return cache_folder_; }
 
  private:
+  std::filesystem::path cache_folder_;
   class Impl;
   DriveMonitor drives_;
   std::unique_ptr<Impl> impl_;

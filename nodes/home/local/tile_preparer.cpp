@@ -1,6 +1,8 @@
 #include "nodes/home/local/tile_preparer.hpp"
 
 #include "actors/library/entries/artwork.hpp"
+#include "messages/envelope/codec.hpp"
+#include "nodes/common/support/files/files.hpp"
 #include "nodes/home/local/disks.hpp"
 
 #include <algorithm>
@@ -16,6 +18,7 @@ namespace {
 
 /// A shorter clip may belong to a Live Photo, and then has no tile of its own.
 constexpr std::uint64_t prepared_clip_ms_min = 6000;
+constexpr std::size_t tile_list_bytes_max = 16U << 20U;
 
 bool is_for_timeline(const FileProbed& probed) {
   const auto& item = probed.item;
@@ -49,6 +52,7 @@ bool is_on_battery(const std::filesystem::path& power_supplies) {
 TilePreparer::TilePreparer(ContentOpener& content, PreparingOptions options)
     : content_(content),
       options_(std::move(options)),
+      list_file_(content.cache_folder().empty() ? "" : content.cache_folder() / "pending_tiles"),
       thread_([this](const std::stop_token& stop) { run(stop); }) {}
 
 void TilePreparer::take(const ScanInput& report) {
@@ -61,6 +65,7 @@ void TilePreparer::take(const ScanInput& report) {
     for (auto& [root, backlog] : disks_) {
       backlog.is_scanned = backlog.is_scanned || backlog.run == finished->run;
     }
+    has_scanned_ = true;
     changed_.notify_all();
   }
 }
@@ -68,7 +73,8 @@ void TilePreparer::take(const ScanInput& report) {
 bool TilePreparer::wait_until_done(std::chrono::seconds timeout) {
   std::unique_lock lock(mutex_);
   return changed_.wait_for(lock, timeout, [this] {
-    return std::ranges::none_of(disks_, [](const auto& each) { return each.second.is_scanned; });
+    return (is_list_loaded_ || !has_scanned_) &&
+           std::ranges::none_of(disks_, [](const auto& each) { return each.second.is_scanned; });
   });
 }
 
@@ -85,23 +91,86 @@ void TilePreparer::note(const FileProbed& probed, std::uint64_t run) {
   if (!is_for_timeline(probed)) {
     return;
   }
-  backlog.by_date.emplace(probed.item.taken_at_s.value_or(file.mtime_ns / 1'000'000'000),
-                          StreamSource{.folder = file.folder,
-                                       .path = file.path,
-                                       .size = file.size,
-                                       .mtime_ns = file.mtime_ns,
-                                       .inode = file.inode,
-                                       .item = probed.item,
-                                       .disk = file.disk,
-                                       .fingerprint = file.fingerprint,
-                                       .may_use_preview = true});
+  is_list_outdated_ = true;
+  add({.folder = file.folder,
+       .path = file.path,
+       .size = file.size,
+       .mtime_ns = file.mtime_ns,
+       .inode = file.inode,
+       .item = probed.item,
+       .disk = file.disk,
+       .fingerprint = file.fingerprint},
+      backlog);
+}
+
+void TilePreparer::add(StreamSource source, Backlog& backlog) const {
+  const auto date = source.item.taken_at_s.value_or(source.mtime_ns / 1'000'000'000);
+  source.may_use_preview = true;
+  backlog.by_date.emplace(date, std::move(source));
   if (backlog.by_date.size() > options_.tiles_max) {
     backlog.by_date.erase(backlog.by_date.begin());
   }
 }
 
+/// Tiles that were made before the last stop are in the list too. The cache refuses them at once.
+void TilePreparer::load_list() {
+  const auto bytes = read_file(list_file_, tile_list_bytes_max);
+  const auto list = bytes ? decode<CatalogueSnapshot>(bytes.value()) : bytes.error();
+  const std::lock_guard lock(mutex_);
+  for (const auto& file : list ? list.value().entries : std::vector<CatalogueEntry>()) {
+    const auto [disk, is_new] = disks_.try_emplace(disk_root(file.folder, file.path, file.disk));
+    auto& backlog = disk->second;
+    backlog.is_scanned = backlog.is_scanned || is_new;
+    backlog.read_at = std::chrono::steady_clock::now();
+    add({.folder = file.folder,
+         .path = file.path,
+         .size = file.item.size,
+         .mtime_ns = file.mtime_ns,
+         .inode = file.inode,
+         .item = file.item,
+         .disk = file.disk,
+         .fingerprint = file.fingerprint},
+        backlog);
+  }
+  is_list_loaded_ = true;
+  changed_.notify_all();
+}
+
+/// Without the list, tiles are only made when they are asked for, so errors are ignored.
+void TilePreparer::save_list(std::unique_lock<std::mutex>& lock) {
+  CatalogueSnapshot list;
+  for (const auto& [root, backlog] : disks_) {
+    for (const auto& [date, file] : backlog.by_date) {
+      list.entries.push_back({.item = file.item,
+                              .folder = file.folder,
+                              .path = file.path,
+                              .mtime_ns = file.mtime_ns,
+                              .inode = file.inode,
+                              .art_path = {},
+                              .fingerprint = file.fingerprint,
+                              .disk = file.disk});
+      list.entries.back().item.size = file.size;
+    }
+  }
+  is_list_outdated_ = false;
+  lock.unlock();
+  if (std::error_code ignored; list.entries.empty()) {
+    std::filesystem::remove(list_file_, ignored);
+  } else if (!list_file_.empty() && make_folder(content_.cache_folder())) {
+    static_cast<void>(write_file(list_file_, encode(list), 0600));
+  }
+  lock.lock();
+}
+
 void TilePreparer::run(const std::stop_token& stop) {
   std::unique_lock lock(mutex_);
+  // The first scan has woken the disks.
+  if (!changed_.wait(lock, stop, [this] { return has_scanned_; })) {
+    return;
+  }
+  lock.unlock();
+  load_list();
+  lock.lock();
   auto disk = disks_.end();  // Only this thread erases, so it stays valid while the lock is open.
   const auto finds_work = [&] {
     disk = std::ranges::find_if(disks_, [](const auto& each) { return each.second.is_scanned; });
@@ -109,10 +178,16 @@ void TilePreparer::run(const std::stop_token& stop) {
   };
   while (changed_.wait(lock, stop, finds_work) && !stop.stop_requested()) {
     auto& backlog = disk->second;
-    if (backlog.by_date.empty() ||
-        std::chrono::steady_clock::now() - backlog.read_at >= options_.awake_for) {
-      disks_.erase(disk);
-      changed_.notify_all();
+    if (is_list_outdated_) {
+      save_list(lock);
+    } else if (backlog.by_date.empty() ||
+               std::chrono::steady_clock::now() - backlog.read_at >= options_.awake_for) {
+      backlog.by_date.clear();
+      save_list(lock);
+      if (backlog.is_scanned && backlog.by_date.empty()) {  // No scan has read from it meanwhile.
+        disks_.erase(disk);
+        changed_.notify_all();
+      }
     } else if (content_.has_served()) {
       changed_.wait_for(lock, stop, options_.quiet_for, [] { return false; });
     } else {

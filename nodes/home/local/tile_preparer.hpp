@@ -25,7 +25,8 @@ struct PreparingOptions {
 
 /// TilePreparer fills the cache with the tiles of the newest photos and clips that a scan has just
 /// read, newest first and one at a time. It pauses while anything else is served. It gives up on a
-/// battery, and when their disk may have gone to sleep. Any thread may call it.
+/// battery, and when their disk may have gone to sleep. A list of the tiles lies in the cache's
+/// folder meanwhile, so that the next start goes on after its scan. Any thread may call it.
 class TilePreparer final {
  public:
   /// `content` must outlive the preparer.
@@ -46,14 +47,21 @@ class TilePreparer final {
   };
 
   void note(const FileProbed& probed, std::uint64_t run);
+  void add(StreamSource source, Backlog& backlog) const;
+  void load_list();
+  void save_list(std::unique_lock<std::mutex>& lock);
   void run(const std::stop_token& stop);
   [[nodiscard]] bool prepare(StreamSource source, const std::stop_token& stop);
 
   ContentOpener& content_;
   const PreparingOptions options_;
+  const std::filesystem::path list_file_;
   std::mutex mutex_;
   std::condition_variable_any changed_;
   std::map<std::string, Backlog> disks_;
+  bool has_scanned_ = false;  ///< A scan has ended since the start.
+  bool is_list_loaded_ = false;
+  bool is_list_outdated_ = false;
   std::jthread thread_;
 };
 

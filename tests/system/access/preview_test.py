@@ -5,6 +5,7 @@ import pathlib
 import unittest
 import urllib.request
 
+from cluster import wait_for
 from home.backup_site import HomeTest
 from library.catalogue.heif_bytes import colour_of, red_photo
 from suite import PATIENCE
@@ -47,6 +48,20 @@ class LinkPreviewTest(HomeTest):
         self.assertTrue(prepared)
         self.assertEqual(self.own_colour(photo, 320), "blue")
         self.assertEqual(cached(), prepared)
+
+    def test_a_home_that_is_killed_goes_on_with_its_tiles(self) -> None:
+        cache = self.pc.data / "cache"
+        self.own_colour(self.start((320, 240)), 320)  # Tiles now wait for some quiet seconds.
+        before = {cache / "index", *cache.iterdir()}
+        (self.music / "Trip/Cove.heic").write_bytes(red_photo(self.work, (480, 360), (320, 240)))
+        self.pc.rescan(tiles=False)
+        wait_for("the list of tiles", (cache / "pending_tiles").exists)
+        self.pc.process.kill()
+        self.pc.process.wait()
+        self.assertEqual(set(cache.iterdir()) - before, {cache / "pending_tiles"})
+        self.pc.up("--standalone", "--media", self.music).settle()
+        (tile,) = set(cache.iterdir()) - before
+        self.assertIn(b"\xff\xd8", tile.read_bytes()[:32])
 
     def test_an_opened_photo_is_the_whole_picture(self) -> None:
         self.assertEqual(self.own_colour(self.start((480, 360)), 400), "red")
