@@ -5,6 +5,7 @@
 #include "actors/runtime/peer_clocks.hpp"
 
 #include <algorithm>
+#include <tuple>
 #include <utility>
 
 namespace hearth::replication {
@@ -43,8 +44,9 @@ MemberHealth member_health(const DirectoryReport& report, const GroupHealth& gro
   if (const auto* member = group.members.find(report.node)) {
     health.member = *member;
   }
+  const bool is_copy = report.replica && report.replica->is_copy;
   if (group.leader == nullptr) {
-    health.lives = report.replica.has_value() && report.replica->recalled;
+    health.lives = report.replica.has_value() && report.replica->recalled && !is_copy;
     return health;
   }
   const auto& leader = *group.leader->replica;
@@ -54,7 +56,7 @@ MemberHealth member_health(const DirectoryReport& report, const GroupHealth& gro
   } else if (const auto* state = follower(leader, report.node)) {
     const bool is_copying = report.replica && report.replica->snapshot_chunks > 0 &&
                             state->match + 1 < leader.first_index;
-    health.lives = state->silent_ms <= silent_ms_max && !is_copying;
+    health.lives = state->silent_ms <= silent_ms_max && !is_copying && !is_copy;
     health.lag = leader.last_index - std::min(leader.last_index, state->match);
   }
   return health;
@@ -141,11 +143,20 @@ void add_findings(const MemberHealth& health, GroupHealth& group) {
                        remedy_for_loss(*health.report, group));
     return;
   }
-  if (!health.report->replica->recalled) {
+  if (health.report->replica->is_copy && group.leader == nullptr) {
+    findings.push_back("directory " + label +
+                       " runs on a copy of its folder, which may lack changes, so it does not "
+                       "vote until a leader has brought it up to date: start the other "
+                       "directories. If most were moved, run `hearth cluster confirm-move`");
+  } else if (!health.report->replica->recalled) {
     findings.push_back("directory " + label +
                        " has not heard yet whether its disk is what it was, or its log contradicts "
-                       "the leader's: it does not vote. If that lasts, keep its folder and replace "
-                       "it with an empty one");
+                       "the leader's: it does not vote. If that lasts, keep its folder, which may "
+                       "have changes that the others lack, and see docs/operating/quorum_loss.md");
+  } else if (health.report->replica->is_copy) {
+    findings.push_back("directory " + label +
+                       " runs on a copy of its folder, and votes once the leader has brought it "
+                       "up to date: if that lasts, restart the others one at a time");
   } else if (!health.lives && group.leader != nullptr &&
              health.report->replica->snapshot_chunks == 0) {
     findings.push_back("directory " + label +
@@ -215,6 +226,25 @@ GroupHealth health_of(const ClusterSurvey& survey) {
   return group;
 }
 
+const DirectoryReport* nominee_of(const GroupHealth& group) {
+  // Logs compare as in an election. Of equal ones, only the highest priority is refused by nobody.
+  const auto rank = [](const MemberHealth& each) {
+    const auto& replica = *each.report->replica;
+    const bool omits_term = replica.last_term == 0 && replica.last_index > 0;
+    return std::tuple(omits_term ? replica.term : replica.last_term, replica.last_index,
+                      each.member->priority, each.member->node);
+  };
+  const MemberHealth* best = nullptr;
+  bool has_copy = false;
+  for (const auto& each : group.each) {
+    if (each.member && each.member->votes && each.report->replica) {
+      has_copy = has_copy || each.report->replica->is_copy;
+      best = best == nullptr || rank(each) > rank(*best) ? &each : best;
+    }
+  }
+  return has_copy && group.leader == nullptr ? best->report : nullptr;
+}
+
 std::optional<std::string> recovery_finding(const DirectoryReport& report,
                                             const GroupHealth& group) {
   if (group.leader == nullptr || !report.replica || report.replica->last_index == 0 ||
@@ -225,7 +255,8 @@ std::optional<std::string> recovery_finding(const DirectoryReport& report,
          " has a log from before the cluster was recovered or restored, so it cannot take part: "
          "remove it with `hearth cluster retire " +
          to_text(report.node).substr(0, label_digits) +
-         "`, move its folder aside, and start it with an empty one";
+         "`, and start it in a new folder. Keep the old one, which may have changes that the "
+         "others lack";
 }
 
 std::optional<std::string> clock_finding(const DirectoryReport& report) {

@@ -42,6 +42,10 @@ struct GroupHealth {
 
 [[nodiscard]] GroupHealth health_of(const ClusterSurvey& survey);
 
+/// The voter that the copies of a group without a leader should elect: of those that answered, the
+/// one whose log is behind no other. Null if the group has a leader, or no voter is a copy.
+[[nodiscard]] const DirectoryReport* nominee_of(const GroupHealth& group);
+
 /// That its log is from before a recovery or a restore of the group, and how to start afresh.
 [[nodiscard]] std::optional<std::string> recovery_finding(const DirectoryReport& report,
                                                           const GroupHealth& group);

@@ -19,6 +19,8 @@ struct GroupOptions {
   /// Applied entries are trimmed within about twice this time, or an hour after a restart, even if
   /// a follower lacks them, because they still reveal data that was erased from the rows.
   Millis entry_life = std::chrono::hours(24);
+  bool is_copy =
+      false;  ///< The log is in a copy of the node's folder. See `GroupReplica::is_copy`.
 };
 
 }  // namespace hearth::replication

@@ -65,6 +65,8 @@ Result<std::unique_ptr<GroupReplica>> GroupReplica::open(GroupId group, const No
   // Whoever starts again every day must not keep them for good.
   replica->applied_then_ = replica->store_->applied().index;
   replica->then_ = now - options.entry_life + earlier_entries_kept;
+  replica->opened_at_ = now;
+  replica->end_boycott_if_current();
   return replica;
 }
 
@@ -78,7 +80,18 @@ GroupReplica::GroupReplica(GroupId group, const NodeId& self, const ReplicatedRe
       raft_(std::move(raft)),
       options_(options) {}
 
+void GroupReplica::end_boycott_if_current() {
+  constexpr std::size_t voters_least = 3;
+  options_.is_copy = is_copy() && raft_.log().configuration().voters() >= voters_least &&
+                     raft_.recent_since() <= opened_at_;
+}
+
 Result<void> GroupReplica::receive(const NodeId& from, GroupMessage message, Instant now) {
+  // To Raft, a boycott looks like messages that the network has lost.
+  if ((std::holds_alternative<VoteRequest>(message.body) && boycotts(from)) ||
+      (std::holds_alternative<TimeoutNow>(message.body) && boycotts(self_))) {
+    return {};
+  }
   if (const auto* chunk = std::get_if<SnapshotChunk>(&message.body)) {
     if (auto held = store_->hold_chunk(from, *chunk, message.chunk); !held) {
       return held;
@@ -239,6 +252,7 @@ GroupTurn GroupReplica::take(Instant now, const Room& room) {
   if (std::exchange(wants_read_, false)) {
     static_cast<void>(raft_.read(reads_asked_));  // refused: leadership is lost
   }
+  end_boycott_if_current();
   raft_.take(effects_, now);
   if (effects_.stop) {
     return fail(*effects_.stop);
@@ -312,6 +326,9 @@ void GroupReplica::tell_confirmed(GroupTurn& turn) {
 
 Result<void> GroupReplica::send(GroupTurn& turn) {
   for (auto& message : effects_.messages) {
+    if (std::holds_alternative<VoteRequest>(message.body) && boycotts(self_)) {
+      continue;
+    }
     GroupMessage out{group_, message.term, std::move(message.body), {}};
     if (const auto* chunk = std::get_if<SnapshotChunk>(&out.body)) {
       auto bytes = source_->chunk(chunk->position);

@@ -67,6 +67,8 @@ class GroupReplica final {
   /// changed: `not_leader`, `sequence_moved` (the members are no longer those of the index that the
   /// change names), `change_under_way`, `value_invalid`, `learner_behind`, `no_quorum`.
   [[nodiscard]] Result<MembersProposed> change(const ChangeMembers& change, Instant now);
+  /// Lets a copy take part in the election of `nominee`, and in no other. Zero changes nothing.
+  void nominate(const NodeId& nominee) { nominee_ = nominee.is_zero() ? nominee_ : nominee; }
 
   // ---- from the group's machine ----
 
@@ -90,6 +92,11 @@ class GroupReplica final {
   // ---- state ----
 
   [[nodiscard]] const RaftMachine& raft() const { return raft_; }
+  /// A copied log may lack entries that the original acknowledged, so its vote could elect a leader
+  /// that lacks them too. It therefore neither votes nor stands until it has applied all that a
+  /// leader had committed at some instant after the start. Among fewer than three voters, an
+  /// election needs them all, so a copy does not wait.
+  [[nodiscard]] bool is_copy() const { return options_.is_copy; }
   [[nodiscard]] const Applied& applied() const { return store_->applied(); }
   /// Whether one is being measured or sent.
   [[nodiscard]] bool has_snapshot_open() const { return source_.has_value(); }
@@ -102,6 +109,10 @@ class GroupReplica final {
   GroupReplica(GroupId group, const NodeId& self, const ReplicatedReader& reader,
                std::unique_ptr<GroupStore> store, RaftMachine raft, const GroupOptions& options);
 
+  [[nodiscard]] bool boycotts(const NodeId& candidate) const {
+    return is_copy() && candidate != nominee_;
+  }
+  void end_boycott_if_current();
   Result<void> follow(const storage::Append& append);
   Result<void> propose();
   void tell_leadership(GroupTurn& turn);
@@ -136,6 +147,9 @@ class GroupReplica final {
   Index applied_ = 0;            // and written: readers see it
   Index applied_then_ = 0;
   Instant then_{};  // within the last `entry_life`
+
+  Instant opened_at_{};
+  NodeId nominee_;
 
   NodeId heard_leader_;
   LeadershipChanged told_;

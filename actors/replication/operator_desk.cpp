@@ -84,7 +84,8 @@ Ask OperatorDesk::ask(const Message& message, Asked asked, const char* actor) {
   return {token_last_, asked.node, patience, link::TrafficClass::command, pack(header, message)};
 }
 
-OperatorDesk::Turn OperatorDesk::survey(std::uint64_t id, const ReplicaDescribed& own) {
+OperatorDesk::Turn OperatorDesk::survey(std::uint64_t id, const ReplicaDescribed& own,
+                                        const NodeId& nominee) {
   Turn turn;
   auto& survey = surveys_[id];
   survey.found.self = self_;
@@ -107,8 +108,9 @@ OperatorDesk::Turn OperatorDesk::survey(std::uint64_t id, const ReplicaDescribed
       const auto silent = silent_.find(node);
       const bool waits = silent == silent_.end() || silent->second == own.group;
       survey.awaited += waits ? 1 : 0;
-      turn.asks.push_back(ask(DescribeReplica{own.group}, {waits ? Purpose::survey : Purpose::probe,
-                                                           id, place, own.group, node}));
+      turn.asks.push_back(
+          ask(DescribeReplica{own.group, nominee},
+              {waits ? Purpose::survey : Purpose::probe, id, place, own.group, node}));
     }
   }
   end(id, turn);

@@ -64,7 +64,8 @@ class OperatorDesk {
   /// Asks all directories; `own` is our replica of the group. The first
   /// `ClusterSurvey::directories_max` are asked, members first. One that was silent when it was
   /// asked about another group is not waited for: it would take as long again for each group.
-  [[nodiscard]] Turn survey(std::uint64_t id, const ReplicaDescribed& own);
+  [[nodiscard]] Turn survey(std::uint64_t id, const ReplicaDescribed& own,
+                            const NodeId& nominee = {});
   /// Hands a change on to `leader`, which is another directory.
   [[nodiscard]] Turn pass_on(std::uint64_t id, const ChangeMembers& change, const NodeId& leader);
   /// Hands an order about accounts to the actor that knows whose group decides. Nothing: the order

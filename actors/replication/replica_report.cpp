@@ -25,12 +25,14 @@ ReplicaDescribed describe(GroupId group, const GroupReplica& replica, Instant no
   described.leader = raft.leader();
   described.first_index = log.base().index + 1;
   described.last_index = log.last_index();
+  described.last_term = log.last_term();
   described.committed = raft.committed();
   described.applied = raft.last_applied();
   described.log_bytes = log.bytes();
   described.members_index = log.configuration_index();
   described.members = log.configuration();
   described.recalled = raft.recalled();
+  described.is_copy = replica.is_copy();
   described.knows_erasure = true;
   described.snapshot_staged = raft.staged().next;
   described.snapshot_chunks = raft.staged().chunks;

@@ -271,8 +271,9 @@ void on_told(Replicas* self, const OperatorRequest& request) {
     if (!member) {
       return answer({member.error()});
     }
-    return carry_out(self,
-                     state.desk.survey(request.id, describe(self, survey->group, *member.value())));
+    member.value()->replica->nominate(survey->nominee);
+    const auto own = describe(self, survey->group, *member.value());
+    return carry_out(self, state.desk.survey(request.id, own, survey->nominee));
   }
   if (auto turn = state.desk.pass_on(request)) {
     return carry_out(self, std::move(*turn));
@@ -317,8 +318,11 @@ Result<Envelope> answer(Replicas* self, const Delivered& input) {
   const auto question = unpack<DescribeReplica>(input.envelope);
   const auto member =
       question ? find_group(self, question.value().group) : Result<Member*>(question.error());
-  return member ? envelope_of(describe(self, question.value().group, *member.value()))
-                : member.error();
+  if (!member) {
+    return member.error();
+  }
+  member.value()->replica->nominate(question.value().nominee);
+  return envelope_of(describe(self, question.value().group, *member.value()));
 }
 
 // ---- what others say ----

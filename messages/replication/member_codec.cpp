@@ -41,6 +41,8 @@ void Codec<ReplicaDescribed>::write(Wire::Builder to, const ReplicaDescribed& fr
   to.setSnapshotChunks(from.snapshot_chunks);
   to.setIsLate(from.is_late);
   to.setKnowsErasure(from.knows_erasure);
+  to.setIsCopy(from.is_copy);
+  to.setLastTerm(from.last_term);
 }
 
 ReplicaDescribed Codec<ReplicaDescribed>::read(Wire::Reader from, FieldReader& in) {
@@ -65,6 +67,8 @@ ReplicaDescribed Codec<ReplicaDescribed>::read(Wire::Reader from, FieldReader& i
   replica.snapshot_chunks = from.getSnapshotChunks();
   replica.is_late = from.getIsLate();
   replica.knows_erasure = from.getKnowsErasure();
+  replica.is_copy = from.getIsCopy();
+  replica.last_term = from.getLastTerm();
   return replica;
 }
 

@@ -16,6 +16,7 @@ namespace hearth::replication {
 struct DescribeReplica {
   static constexpr MessageKind kind{401};
   GroupId group{};
+  NodeId nominee = {};  ///< An operator lets a copied replica vote for this one. Zero: for nobody.
   friend bool operator==(const DescribeReplica&, const DescribeReplica&) = default;
 };
 
@@ -47,6 +48,8 @@ struct ReplicaDescribed {
   std::uint32_t snapshot_chunks = 0;  ///< Of so many; 0: none comes in.
   bool is_late = false;               ///< Most other directories find it so.
   bool knows_erasure = false;         ///< Its release knows accounts that an operator has erased.
+  bool is_copy = false;               ///< It runs on a copied folder, and has no vote yet.
+  Term last_term = 0;                 ///< Of the entry `last_index`. Release 0.10 sends 0.
   friend bool operator==(const ReplicaDescribed&, const ReplicaDescribed&) = default;
 };
 

@@ -41,13 +41,19 @@ void Codec<OperatorOrder>::write(Wire::Builder to, const OperatorOrder& from) {
   } else if (std::holds_alternative<CopyLog>(from.what)) {
     to.setCopyLog();
   } else {
-    to.setSurvey(static_cast<std::uint32_t>(std::get<SurveyGroup>(from.what).group));
+    const auto& survey = std::get<SurveyGroup>(from.what);
+    to.setSurvey(static_cast<std::uint32_t>(survey.group));
+    if (!survey.nominee.is_zero()) {
+      to.setNominee(data_of(survey.nominee));
+    }
   }
 }
 
 OperatorOrder Codec<OperatorOrder>::read(Wire::Reader from, FieldReader& in) {
   switch (from.which()) {
-    case Wire::SURVEY: return {SurveyGroup{GroupId{from.getSurvey()}}};
+    case Wire::SURVEY:
+      return {SurveyGroup{GroupId{from.getSurvey()},
+                          in.id_or_zero<NodeId>(from.getNominee(), "nominee")}};
     case Wire::CHANGE: return {Codec<ChangeMembers>::read(from.getChange(), in)};
     case Wire::QUOTA: return {Codec<directory::AccountQuota>::read(from.getQuota(), in)};
     case Wire::COPY_LOG: return {CopyLog{}};

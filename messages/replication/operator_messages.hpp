@@ -19,6 +19,7 @@ namespace hearth::replication {
 /// "How are the replicas of `group`?"
 struct SurveyGroup {
   GroupId group{};
+  NodeId nominee = {};  ///< See `DescribeReplica::nominee`.
   friend bool operator==(const SurveyGroup&, const SurveyGroup&) = default;
 };
 

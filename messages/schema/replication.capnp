@@ -146,6 +146,7 @@ enum ReplicaRole {
 struct DescribeReplica $Codec.message {
   # To the actor "replicas" of a directory, from another one. Answered with ReplicaDescribed.
   group @0 :UInt32 $Codec.type("GroupId");
+  nominee @1 :Data $Codec.id("NodeId") $Codec.omitEmpty;  # A copied replica may vote for it.
 }
 
 struct FollowerState {
@@ -173,6 +174,8 @@ struct ReplicaDescribed $Codec.message $Codec.handWritten {
   snapshotChunks @15 :UInt32;        # Of so many; 0: none comes in.
   isLate @16 :Bool;                  # Most other directories find it so.
   knowsErasure @17 :Bool;            # Its release knows accounts that an operator has erased.
+  isCopy @18 :Bool;                  # It runs on a copied folder, and has no vote yet.
+  lastTerm @19 :UInt64;              # Of the entry `lastIndex`.
 }
 
 struct ChangeMembers $Codec.message $Codec.handWritten {
@@ -213,6 +216,7 @@ struct OperatorOrder $Codec.record $Codec.handWritten {
     record @5 :Support.RecordChange;
     erase @6 :Support.EraseAccount;
   }
+  nominee @7 :Data;  # With `survey`, see DescribeReplica. NodeId, 32 bytes, or absent.
 }
 
 struct OperatorFailure $Codec.noCodec {

@@ -31,6 +31,7 @@ struct ClusterFlags {
   std::string data;
   bool json = false;
   bool dry_run = false;
+  bool yes = false;
   std::string joins;   ///< As people name it; of `add` and `replace`.
   std::string leaves;  ///< Of `remove` and `replace`.
   std::vector<std::string> kept_edges;
@@ -144,6 +145,50 @@ Result<ExitCode> check(const ClusterFlags& flags) {
                                : check_text(cluster, others, found.warnings);
   fmt::print("{}", with_hosts(text, found.nodes));
   return findings_of(cluster, others).empty() ? ExitCode::ok : ExitCode::degraded;
+}
+
+// ---- copied folders ----
+
+/// A voter that does not answer may be the only one that has an acknowledged change.
+Result<void> check_all_answer(const replication::GroupHealth& group) {
+  for (const auto& each : group.each) {
+    if (each.member && each.member->votes && !each.report->replica) {
+      return Error{ErrorCode::value_invalid,
+                   fmt::format("directory {} does not answer, and may have changes that the "
+                               "copies lack: start it. If it is lost for good, give --yes",
+                               replication::label_of(*each.report))};
+    }
+  }
+  return {};
+}
+
+/// Has the copies of each group elect the voter with the newest log, so no folder loses a change.
+Result<ExitCode> confirm_move(const ClusterFlags& flags) {
+  constexpr int looks_max = 40;  // 20 s outlast an election on the slowest line.
+  constexpr int look_pause_ms = 500;
+  HEARTH_TRY_VALUE(client, ClusterClient::find(flags.data));
+  for (int look = 0; look < looks_max; ++look, ::poll(nullptr, 0, look_pause_ms)) {
+    HEARTH_TRY_VALUE(surveys, client.survey_all());
+    bool waits = false;
+    for (const auto& group : health_of(surveys)) {
+      if (const auto* nominee = replication::nominee_of(group)) {
+        HEARTH_TRY(flags.yes ? Result<void>() : check_all_answer(group));
+        HEARTH_TRY(client.survey(nominee->replica->group, nominee->node));
+        waits = true;
+      }
+    }
+    if (waits) {
+      continue;
+    }
+    if (look > 0) {
+      note_change(client.folders().front(), "confirm-move", "lets copied directories vote",
+                  flags.reason);
+    }
+    const auto* said = look > 0 ? "done" : "nothing to do";
+    fmt::print("{}\n", flags.json ? json_object({{"confirmed", json_bool(look > 0)}}) : said);
+    return ExitCode::ok;
+  }
+  return Error{ErrorCode::no_quorum, "no leader was elected: see `hearth cluster check`"};
 }
 
 // ---- members ----
@@ -365,6 +410,11 @@ void add_cluster_commands(CLI::App& app, Invocation& invocation) {
       ->callback([flags, finish] { finish(status(*flags)); });
   add_command(*group, "check", "Say what is wrong: exit code 7 if anything is", *flags)
       ->callback([flags, finish] { finish(check(*flags)); });
+  auto* confirm = add_command(*group, "confirm-move",
+                              "Let directories vote again after most folders were copied", *flags);
+  confirm->add_flag("--yes", flags->yes, "Give up what only a directory that is down has");
+  add_reason_option(*confirm, flags->reason);
+  confirm->callback([flags, finish] { finish(confirm_move(*flags)); });
   add_page_command(*group, invocation);
   add_member_commands(*group, flags, finish);
   add_server_change_commands(*group, invocation);

@@ -7,6 +7,7 @@
 #include "nodes/common/support/config/cluster_file.hpp"
 #include "nodes/common/support/config/node_list_file.hpp"
 #include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/files/folder_mark.hpp"
 #include "nodes/common/support/files/token_file.hpp"
 #include "nodes/common/support/network/address.hpp"
 #include "nodes/common/support/text/endpoint_text.hpp"
@@ -134,6 +135,10 @@ Result<void> Planner::add_directory(const std::string& region, std::uint32_t num
   auto started = begin("directory", region, number);
   if (!started) {
     return started.error();
+  }
+  // All directories share one folder here, so a copy of it has none that is older than the others.
+  if (backup::is_copied_folder(started.value().plan.data)) {
+    HEARTH_TRY(backup::forget_mark(started.value().plan.data));
   }
   auto control = listen(started.value(), "control", "--listen");
   if (!control) {

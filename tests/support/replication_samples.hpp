@@ -160,6 +160,9 @@ inline void fill(Filler& f, replication::FollowerState& to) {
 
 inline void fill(Filler& f, replication::DescribeReplica& to) {
   to.group = GroupId{f.largest() ? 0xffffffff : 1};
+  if (f.largest()) {
+    f.id(to.nominee);
+  }
 }
 
 inline void fill(Filler& f, replication::ReplicaDescribed& to) {
@@ -176,6 +179,8 @@ inline void fill(Filler& f, replication::ReplicaDescribed& to) {
   fill(f, to.members);
   to.recalled = true;
   to.knows_erasure = f.largest();
+  to.is_copy = f.largest();
+  to.last_term = f.largest() ? to.term : 0;
   f.list(to.followers, replication::Configuration::members_max);
   to.clock_ahead = Millis{f.largest() ? -std::numeric_limits<std::int64_t>::max() : -3};
   f.number(to.snapshot_staged);

@@ -124,8 +124,9 @@ Result<std::string> ClusterClient::send(std::string_view text) const {
   return last;
 }
 
-Result<replication::ClusterSurvey> ClusterClient::survey(GroupId group) const {
-  return expect<replication::ClusterSurvey>(ask({replication::SurveyGroup{group}}));
+Result<replication::ClusterSurvey> ClusterClient::survey(GroupId group,
+                                                         const NodeId& nominee) const {
+  return expect<replication::ClusterSurvey>(ask({replication::SurveyGroup{group, nominee}}));
 }
 
 Result<std::vector<replication::ClusterSurvey>> ClusterClient::survey_all() const {

@@ -20,7 +20,9 @@ class ClusterClient {
 
   /// How all directories are with `group`, as one that answers sees them. Blocks for some seconds
   /// at most. Errors: `unreachable`, `timed_out`, `not_found` (no replica of the group).
-  [[nodiscard]] Result<replication::ClusterSurvey> survey(GroupId group) const;
+  /// Copied directories may vote for the `nominee` from then on.
+  [[nodiscard]] Result<replication::ClusterSurvey> survey(GroupId group,
+                                                          const NodeId& nominee = {}) const;
   /// Likewise, of every group, from the first on. It waits up to 2 s in all for groups that have a
   /// majority but no leader, because the lead changes hands routinely, as after a restart.
   [[nodiscard]] Result<std::vector<replication::ClusterSurvey>> survey_all() const;

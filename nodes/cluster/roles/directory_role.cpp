@@ -21,6 +21,7 @@
 #include "nodes/common/process/operator_socket.hpp"
 #include "nodes/common/process/password_workers.hpp"
 #include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/files/folder_mark.hpp"
 #include "storage/rocks_event_log.hpp"
 
 #include <algorithm>
@@ -101,6 +102,51 @@ std::function<bool(const SigningKey&)> root_check(const NodeProcess& process) {
   };
 }
 
+/// CopyWatch advances the folder's mark at the start and the stop. A copy stays marked as one, also
+/// across restarts, until it has its vote back in every group.
+class CopyWatch final : public HealthSource {
+ public:
+  CopyWatch(std::filesystem::path data, std::shared_ptr<const ReplicaHealth> replicas)
+      : data_(std::move(data)),
+        replicas_(std::move(replicas)),
+        is_copy_(backup::is_copied_folder(data_)) {
+    backup::renew_mark(data_);
+  }
+
+  [[nodiscard]] bool is_copy() const { return is_copy_; }
+  void finish() {
+    poll({});
+    backup::renew_mark(data_);
+  }
+
+  [[nodiscard]] HealthChecks checks() const override { return {}; }
+  void publish(Metrics& /*metrics*/) const override {}
+  void poll(Instant /*now*/) override {
+    if (is_copy_ && replicas_->votes_everywhere() && backup::forget_mark(data_)) {
+      is_copy_ = false;
+      backup::renew_mark(data_);
+    }
+  }
+
+ private:
+  std::filesystem::path data_;
+  std::shared_ptr<const ReplicaHealth> replicas_;
+  bool is_copy_;
+};
+
+/// Hands each reply of the replicas to whoever has asked.
+std::function<void(replication::OperatorReply)> reply_router(
+    OperatorSocket& socket, const std::shared_ptr<ReplicaHealth>& replicas,
+    const std::shared_ptr<HistorySender>& history) {
+  return [&socket, replicas, history](const replication::OperatorReply& reply) {
+    if (reply.id == ReplicaHealth::request_id) {
+      replicas->take(reply.answer);
+    } else if (!history->take(reply)) {
+      socket.answer(reply);
+    }
+  };
+}
+
 }  // namespace
 
 Result<void> run_directory(const DirectoryOptions& options, StopSignals& stop) {
@@ -140,14 +186,10 @@ Result<void> run_directory(const DirectoryOptions& options, StopSignals& stop) {
   process.watch(std::make_shared<ExportHealth>(process.data()));
   const auto history = std::make_shared<HistorySender>(process, *service, post);
   process.watch(history);
-  const auto answer = [&socket, replicas, history](const replication::OperatorReply& reply) {
-    if (reply.id == ReplicaHealth::request_id) {
-      replicas->take(reply.answer);
-    } else if (!history->take(reply)) {
-      socket.answer(reply);
-    }
-  };
+  const auto answer = reply_router(socket, replicas, history);
   HEARTH_TRY_VALUE(admission, admission_actors(process, options.admission));
+  const auto mark = std::make_shared<CopyWatch>(process.data(), replicas);
+  process.watch(mark);
   PasswordWorkers passwords;
   AvatarWorkers avatars(options.node.store);
   auto actors =
@@ -157,7 +199,8 @@ Result<void> run_directory(const DirectoryOptions& options, StopSignals& stop) {
                        [&passwords](directory::DerivePassword wanted, PasswordWorkers::Done done) {
                          passwords.work(std::move(wanted), std::move(done));
                        },
-                       {.avatars = options.node.store ? avatars.port() : nullptr,
+                       {.group = {.raft = {}, .is_copy = mark->is_copy()},
+                        .avatars = options.node.store ? avatars.port() : nullptr,
                         .service = service,
                         .is_root = root_check(process)});
   actors.insert(actors.end(), admission.begin(), admission.end());
@@ -170,6 +213,7 @@ Result<void> run_directory(const DirectoryOptions& options, StopSignals& stop) {
   avatars.stop();
   dump.value()->finish(served);
   process.stop();
+  mark->finish();
   return served ? served : Result<void>(with_way_back(served.error(), options));
 }
 

@@ -47,7 +47,9 @@ void ReplicaHealth::add(const replication::ClusterSurvey& survey) {
   bool is_judged = group.leader != nullptr;
   for (const auto& member : group.each) {
     current_.lag = std::max(current_.lag, member.lag.value_or(0));
-    if (member.report->node == survey.self && member.member && member.member->votes) {
+    const auto& [node, region, replica] = *member.report;
+    current_.voting += node == survey.self && replica && !replica->is_copy ? 1U : 0U;
+    if (node == survey.self && member.member && member.member->votes) {
       is_judged = is_judged && member.lag;
       current_.behind += is_judged && !is_in_step(member, *group.leader->replica) ? 1U : 0U;
     }
@@ -92,6 +94,11 @@ void ReplicaHealth::take(const replication::OperatorAnswer& answer) {
                {{"groups", std::to_string(finished_.new_leaders)},
                 {"led_here", std::to_string(finished_.led_here)}});
   }
+}
+
+bool ReplicaHealth::votes_everywhere() const {
+  const std::lock_guard lock(mutex_);
+  return finished_.voting == groups_;
 }
 
 HealthChecks ReplicaHealth::checks() const {

@@ -40,6 +40,9 @@ class ReplicaHealth final : public HealthSource {
   /// Takes the survey of one group, and asks for the next. Any thread.
   void take(const replication::OperatorAnswer& answer);
 
+  /// Whether a whole round has found that no replica of this directory waits as a copy.
+  [[nodiscard]] bool votes_everywhere() const;
+
   [[nodiscard]] HealthChecks checks() const override;
   void publish(Metrics& metrics) const override;
   void poll(Instant now) override;
@@ -51,6 +54,7 @@ class ReplicaHealth final : public HealthSource {
     std::uint32_t led_here = 0;
     std::uint32_t behind = 0;  ///< Groups in which this voter lacks what is committed.
     std::uint32_t judged = 0;  ///< Groups whose leader has told whether it does.
+    std::uint32_t voting = 0;  ///< Groups in which this directory does not wait as a copy.
     std::uint32_t new_leaders = 0;
     std::uint32_t taken_over = 0;
     std::size_t may_fail = 0;  ///< Voters, in the weakest group.

@@ -105,6 +105,8 @@ TEST(GroupHealth, TellsWhoLagsAndWhoseDiskIsDoubtful) {
   EXPECT_TRUE(finds(group, "r2 (02020202) is 10000 entries behind the leader"));
   EXPECT_FALSE(finds(group, "is 1 entries behind"));
   EXPECT_TRUE(finds(group, "r3 (03030303) has not heard yet whether its disk"));
+  EXPECT_TRUE(finds(group, "keep its folder, which may have changes that the others lack"));
+  EXPECT_FALSE(finds(group, "empty one"));
 }
 
 TEST(GroupHealth, TellsOfLearnersAndOfMembersThatNobodyLists) {

@@ -1,4 +1,7 @@
-"""Two of three directories are lost for good: the third one goes on, and others come to it."""
+"""Two of three directories are lost for good: the third one goes on, and others come to it.
+
+Or their folders are copies, which may have forgotten what the originals acknowledged.
+"""
 
 import json
 import shutil
@@ -134,6 +137,104 @@ class QuorumLossTest(DirectoriesCase):
         self.assertIn("older than the list in the data folder", self.left.log())
         self.assertEqual(self.left.metric("hearth_node_list_serial"), 2)
         wait_for("it to lead alone", lambda: self.leads_alone(self.left), pause=0.5)
+
+
+class CopiedFolderTest(DirectoriesCase):
+
+    def setUp(self):
+        super().setUp()
+        self.found(CLUSTER, "eu", "us", "ap")
+        self.first, self.second, self.third = self.directories
+        self.wait_until_healthy(self.first)
+
+    def copy_of(self, node):
+        node.stop()
+        return shutil.copytree(node.data, node.place / "copy",
+                               ignore=shutil.ignore_patterns("*.sock"))
+
+    def put_back(self, node, copy):
+        node.stop()
+        shutil.rmtree(node.data)
+        copy.rename(node.data)
+
+    def start(self, *nodes):
+        for node in nodes:
+            node.log_file.unlink()
+        self.site.start(nodes)
+
+    def create_once_led(self, name):
+        wait_for("leaders", lambda: self.check(self.first)["hasQuorum"], pause=0.5)
+        self.create(name)
+
+    def check(self, node):
+        checked = self.site.attempt("cluster", "check", "--json", "--data", node.data)
+        return json.loads(checked.stdout)
+
+    def confirm(self, *flags, code=OK):
+        return self.site.run("cluster", "confirm-move", "--data", self.third.data, *flags,
+                             code=code)
+
+    def assert_nobody_leads(self):
+        """The attempt to create an account takes longer than an election."""
+        self.create("nobody", UNREACHABLE, TRY_AGAIN)
+        self.assertFalse(any(group["leader"] for group in self.status(self.third)["groups"]))
+        self.assertRegex(" ".join(self.check(self.third)["findings"]),
+                         r"us \(\w+\) runs on a copy of its folder")
+
+    def assert_all_vote_and_have(self, name):
+        self.wait_until_healthy(self.first)
+        self.assertIn(name, self.as_person(name, "account", "show").stdout)
+        wait_for("the copies to count as originals",
+                 lambda: not any((node.data / "copied").exists() for node in self.directories))
+
+    def test_an_old_copy_does_not_vote_until_a_leader_has_brought_it_up_to_date(self):
+        old = self.copy_of(self.second)
+        self.start(self.second)
+        self.third.stop()
+        self.create_once_led("ann")
+        self.first.stop()
+        self.put_back(self.second, old)
+        self.start(self.second)
+        self.second.stop()  # A restart does not make an original of it.
+        self.start(self.second, self.third)
+        self.assert_nobody_leads()
+        self.assertIn("does not answer", self.confirm(code=USAGE).stderr)
+
+        self.start(self.first)
+        self.assert_all_vote_and_have("ann")
+        self.first.stop()
+        self.second.stop()
+        self.start(self.second)
+        wait_for("its vote to count", lambda: self.check(self.third)["hasQuorum"], pause=0.5)
+
+    def test_one_directory_moves_without_a_confirmation(self):
+        self.put_back(self.second, self.copy_of(self.second))
+        self.create_once_led("ann")
+        self.start(self.second)
+        self.assert_all_vote_and_have("ann")
+        self.assertEqual(self.confirm().stdout, "nothing to do\n")
+
+    def test_one_command_resumes_a_moved_cluster_from_its_newest_folder(self):
+        copies = {self.third: self.copy_of(self.third), self.second: self.copy_of(self.second)}
+        self.start(self.second)
+        self.create_once_led("ann")
+        self.second.stop()
+        copies[self.first] = self.copy_of(self.first)
+        for node, copy in copies.items():
+            self.put_back(node, copy)
+        self.start(*self.directories)
+        self.assert_nobody_leads()
+        self.assertEqual(self.confirm().stdout, "done\n")
+        self.assert_all_vote_and_have("ann")
+
+    def test_two_copies_go_on_without_a_lost_directory_only_with_yes(self):
+        self.create("ann")
+        for node in self.directories:
+            self.put_back(node, self.copy_of(node))
+        self.start(self.second, self.third)
+        self.confirm(code=USAGE)
+        self.assertEqual(json.loads(self.confirm("--yes", "--json").stdout), {"confirmed": True})
+        self.assertIn("ann", self.as_person("ann", "account", "show").stdout)
 
 
 if __name__ == "__main__":
