@@ -129,6 +129,8 @@ Result<ItemsPage> LinkedItem::redacted(Result<ItemsPage> page) const {
                      &film.shot, &film.motion, &item.card}) {
       *id = id->is_zero() || contains(*id) ? *id : ItemId{};
     }
+    film.poster_stamp = film.poster.is_zero() ? std::uint16_t{0} : film.poster_stamp;
+    film.backdrop_stamp = film.backdrop.is_zero() ? std::uint16_t{0} : film.backdrop_stamp;
   }
   return page;
 }
