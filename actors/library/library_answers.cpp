@@ -87,6 +87,19 @@ PersonalNotice play_notice(const PersonalChange& play, const LibraryCaller& call
           play.made_at_ms > 0 && std::get<CountPlay>(play.command).time == PlayTime::began};
 }
 
+void notify_of_change(const PersonalChange& change, bool is_new_play, const ItemsPage& changed,
+                      const LibraryCaller& caller, const LibraryEffects& effects) {
+  if (is_new_play && !changed.items.empty()) {
+    effects.notify(play_notice(change, caller, changed.items.front()));
+  }
+  if (const auto* queue = change.as<SaveQueue>();
+      queue != nullptr && queue->index < queue->items.size()) {
+    effects.notify({.kind = PersonalNotice::Kind::reached,
+                    .account = caller.account,
+                    .entry = queue->items[queue->index]});
+  }
+}
+
 /// Tells whoever awaits a scan that it waits for room. The problems of the last one give way.
 void note_wait_for_room(const std::vector<std::string>& folders, ScanShown& scan) {
   constexpr std::size_t named_max = 16;
@@ -194,14 +207,8 @@ Result<LibraryAnswer> LibraryMachine::answer(const LibraryQuestion& question,
   if (wanted != nullptr) {
     const bool is_play = wanted->is<CountPlay>() && !view.personal().has_applied(wanted->id);
     auto changed = personal_.change(*wanted, caller, step);
-    if (is_play && changed && !changed.value().items.empty()) {
-      effects.notify(play_notice(*wanted, caller, changed.value().items.front()));
-    }
-    if (const auto* queue = std::get_if<SaveQueue>(&wanted->command);
-        queue != nullptr && changed && queue->index < queue->items.size()) {
-      effects.notify({.kind = PersonalNotice::Kind::reached,
-                      .account = caller.account,
-                      .entry = queue->items[queue->index]});
+    if (changed) {
+      notify_of_change(*wanted, is_play, changed.value(), caller, effects);
     }
     has_personal_work_ = has_personal_work_ || personal_.has_backlog();
     want_proofs_of_marked_photos();

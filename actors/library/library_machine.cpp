@@ -77,8 +77,8 @@ std::vector<ItemId> LibraryMachine::take(const ScanInput& input, WallTime now,
     const auto* covered = std::get_if<FolderCovered>(&input);
     // The owner may have removed either folder meanwhile, which has begun new runs.
     if (covered != nullptr && catalogue_.is_ours(covered->folder) &&
-        catalogue_.is_ours(covered->place.folder)) {
-      merge_folder(covered->folder, covered->place, catalogue_, step.write);
+        catalogue_.is_ours(covered->outer)) {
+      merge_folder(covered->folder, {covered->outer, covered->path}, catalogue_, step.write);
       folders_.restore(catalogue_);
       SetMediaFolders rest{catalogue_.media_folders()};
       std::erase(rest.folders, covered->folder);

@@ -50,11 +50,10 @@ test("a film whose sound file is deleted goes on at its place with its own sound
   const [dub, away] = ["Films/Two Cuts (2016) - Small.de.ac3", "../dub"].map(
     (name) => `${site.media}/${name}`,
   ) as [string, string];
-  const deleted = Promise.withResolvers<void>();
+  let release = () => {};
+  const deleted = new Promise<void>((resolve) => (release = resolve));
   // The player must not have the later segments yet.
-  await page.route(/segment.*startMs=[2-5]\d{4}&/, (route) =>
-    deleted.promise.then(() => route.continue()),
-  );
+  await page.route(/segment.*startMs=[2-5]\d{4}&/, (route) => deleted.then(() => route.continue()));
   const choice = page.getByLabel("Version");
   await choice.selectOption(await choice.getByText(/^Small/).getAttribute("value"));
   const segment = page.waitForRequest(/segment.*sound=1/);
@@ -65,7 +64,7 @@ test("a film whose sound file is deleted goes on at its place with its own sound
   const refused = page.waitForResponse((answer) => answer.status() === 409);
   renameSync(dub, away);
   t.after(() => renameSync(away, dub));
-  deleted.resolve();
+  release();
   await refused;
   const { time, source } = await plays(page, 40.1, "video");
   assert.ok(time < 50 && !source.startsWith("blob:"), `${source} plays at ${time}`);

@@ -1,7 +1,6 @@
 #pragma once
 // The messages between the library and the scanner: findings come in, and scan commands go out.
 
-#include "actors/library/entries/library_scope.hpp"
 #include "actors/library/entries/scan_scope.hpp"
 #include "messages/base/ids.hpp"
 #include "messages/home/catalogue_events.hpp"
@@ -130,11 +129,12 @@ struct SetMediaFolders {
   std::vector<std::string> folders;
 };
 
-/// The media folder `folder` has turned out to be `place` in another one, which lists its files
-/// too. The scanner says this in place of a run, when a drive answers that did not at the start.
+/// The media folder `folder` has turned out to be `path` in the media folder `outer`, which lists
+/// its files too. The scanner says this in place of a run, when a drive answers late.
 struct FolderCovered {
   std::string folder;
-  LibraryPlace place;
+  std::string outer;
+  std::string path;
 };
 
 /// Says whether the event log's disk is full. While it is, changes are refused and scans wait.

@@ -3,6 +3,7 @@
 #include "actors/access/credentials.hpp"
 #include "actors/access/persons.hpp"
 #include "messages/base/user_folders.hpp"
+#include "messages/home/access_commands.hpp"
 #include "nodes/common/account/qr_text.hpp"
 #include "nodes/common/support/monitoring/journal.hpp"
 #include "nodes/common/support/text/terminal.hpp"

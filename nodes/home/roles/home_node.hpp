@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/library/catalogue/scan_ports.hpp"
-#include "messages/home/access_commands.hpp"
+#include "messages/home/library_answer.hpp"
 #include "nodes/common/http/event_loop.hpp"
 #include "nodes/common/http/router.hpp"
 #include "nodes/common/support/program/stop_signals.hpp"

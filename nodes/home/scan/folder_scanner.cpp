@@ -99,7 +99,7 @@ class FolderScanner {
     const auto place = place_among(folder, order.media_folders);
     const bool is_covered = place && place->folder != folder;
     if (is_covered) {
-      send(FolderCovered{folder, *place});
+      send(FolderCovered{folder, place->folder, place->path});
     } else if (place) {
       apart_from_ = order.media_folders;
     }
