@@ -34,7 +34,7 @@ hearth_layer(machines FOLDER actors
     home/stream_sender_machine.cpp home/super_peer_choice.cpp home/trust_machine.cpp
     home/unconfirmed_accounts.cpp home/waiting_questions.cpp home/playlist_links.cpp
     home/revocation_ledger.cpp
-    library/library_answers.cpp library/library_machine.cpp
+    library/library_answers.cpp library/library_machine.cpp library/library_notices.cpp
     library/catalogue/better_copies.cpp library/catalogue/catalogue_log.cpp
     library/catalogue/catalogue_machine.cpp library/catalogue/folder_copies.cpp
     library/catalogue/folder_ids.cpp library/catalogue/library_scan.cpp
@@ -154,7 +154,7 @@ hearth_layer(machines FOLDER actors
     home/trust_machine.hpp home/unconfirmed_accounts.hpp home/waiting_questions.hpp
     home/playlist_links.hpp home/stream_places.hpp library/marks/cleared_plays.hpp
     home/revocation_ledger.hpp home/revocation_port.hpp
-    library/library_machine.hpp library/library_ports.hpp
+    library/library_machine.hpp library/library_notices.hpp library/library_ports.hpp
     library/catalogue/better_copies.hpp library/catalogue/catalogue_log.hpp
     library/catalogue/catalogue_machine.hpp library/catalogue/change_tally.hpp
     library/catalogue/folder_copies.hpp library/catalogue/folder_ids.hpp

@@ -4,6 +4,7 @@
 #include "actors/library/entries/kept_pictures.hpp"
 #include "actors/library/entries/motion_photos.hpp"
 #include "actors/library/library_machine.hpp"
+#include "actors/library/library_notices.hpp"
 #include "actors/library/links/link_contents.hpp"
 #include "actors/library/links/linked_item.hpp"
 #include "actors/library/links/linked_playlists.hpp"
@@ -78,26 +79,6 @@ bool asks_for_last_plays(const LibraryQuestion& question) {
   };
   return (browse != nullptr && !browse->options.lists_history && is_by_last_play(browse->parent)) ||
          (search != nullptr && is_by_last_play(search->parent));
-}
-
-PersonalNotice play_notice(const PersonalChange& play, const LibraryCaller& caller, Item item) {
-  const auto now_ms = caller.now.time_since_epoch().count();
-  return {PersonalNotice::Kind::played, caller.account, std::move(item),
-          play.made_at_ms > 0 ? std::min(now_ms, play.made_at_ms) : now_ms,
-          play.made_at_ms > 0 && std::get<CountPlay>(play.command).time == PlayTime::began};
-}
-
-void notify_of_change(const PersonalChange& change, bool is_new_play, const ItemsPage& changed,
-                      const LibraryCaller& caller, const LibraryEffects& effects) {
-  if (is_new_play && !changed.items.empty()) {
-    effects.notify(play_notice(change, caller, changed.items.front()));
-  }
-  if (const auto* queue = change.as<SaveQueue>();
-      queue != nullptr && queue->index < queue->items.size()) {
-    effects.notify({.kind = PersonalNotice::Kind::reached,
-                    .account = caller.account,
-                    .entry = queue->items[queue->index]});
-  }
 }
 
 /// Tells whoever awaits a scan that it waits for room. The problems of the last one give way.
@@ -207,8 +188,9 @@ Result<LibraryAnswer> LibraryMachine::answer(const LibraryQuestion& question,
   if (wanted != nullptr) {
     const bool is_play = wanted->is<CountPlay>() && !view.personal().has_applied(wanted->id);
     auto changed = personal_.change(*wanted, caller, step);
-    if (changed) {
-      notify_of_change(*wanted, is_play, changed.value(), caller, effects);
+    if (const auto notice =
+            changed ? notice_of(*wanted, is_play, changed.value(), caller) : std::nullopt) {
+      effects.notify(*notice);
     }
     has_personal_work_ = has_personal_work_ || personal_.has_backlog();
     want_proofs_of_marked_photos();
