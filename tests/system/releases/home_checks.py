@@ -69,7 +69,10 @@ class Links(Checks):
             with self.subTest(name):
                 served = self.site.served(name)
                 self.assertEqual(served["files"], self.site.digests(paths))
-                self.assertEqual(served, self.recorded["links"][name])
+                expected = self.recorded["links"][name]
+                if name == "photo album":  # Up to 0.10, its ZIP file lacked a Live Photo's video.
+                    expected = {**expected, "zip": expected["files"]}
+                self.assertEqual(served, expected)
 
     def test_the_owner_is_asked_only_about_the_links_that_withheld_files(self) -> None:
         links = self.links()
