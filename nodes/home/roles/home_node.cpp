@@ -2,6 +2,7 @@
 
 #include "actors/roles/home_role.hpp"
 #include "messages/base/result.hpp"
+#include "messages/home/access_commands.hpp"
 #include "nodes/common/http/event_loop.hpp"
 #include "nodes/common/link/data_pool.hpp"
 #include "nodes/common/process/actor_input.hpp"
