@@ -179,9 +179,9 @@ struct RevocationRecord::State {
         continue;
       }
       override_flag(data / name);
-      if (name == "media_folders" && after.empty()) {  // The app then asks for folders.
-        HEARTH_TRY(write_file(data / "first_run", std::string_view(), 0600));
-      }
+      const bool asks_for_folders = name == "media_folders" && after.empty();
+      HEARTH_TRY(asks_for_folders ? write_file(data / "first_run", std::string_view(), 0600)
+                                  : Result<void>());
       HEARTH_TRY(write_with_spare_room(data / name, after, choices_spare));
       logs::info("home.withdrawn", "a choice has lost what was withdrawn since", {{"file", name}});
       present = given_by(name, after);

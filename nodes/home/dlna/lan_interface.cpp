@@ -130,6 +130,9 @@ std::uint32_t link_changes_of(const LanInterface& lan) {
   request.header.nlmsg_flags = NLM_F_REQUEST;
   request.link.ifi_index = static_cast<int>(lan.index);
   const UniqueFd kernel(::socket(AF_NETLINK, SOCK_RAW | SOCK_CLOEXEC, NETLINK_ROUTE));
+  if (kernel.get() < 0) {
+    return 0;
+  }
   ::send(kernel.get(), &request, sizeof request, 0);
   std::array<char, 8192> answer{};
   const auto size = ::recv(kernel.get(), answer.data(), answer.size(), MSG_DONTWAIT);
