@@ -156,7 +156,8 @@ if (version >= 3) {
 
 test("its album, cover, lyrics, remuxed film and subtitles play without the home", async () => {
   for (const { title } of [album, film]) await lists(page, title, /^Kept/);
-  await page.getByText("Waiting for the home: 3 changes.").waitFor();
+  // The test of version 2 has played another song, so the stored queue waits for the history too.
+  await page.getByText(`Waiting for the home: ${version === 2 ? 4 : 3} changes.`).waitFor();
   await play(page, album, "Ebb");
   await tap(page, "Pause");
   await page
