@@ -45,7 +45,12 @@ Result<void> check_words_adjoin(const CLI::App& command, const std::vector<std::
   const auto is_word = [](const CLI::Option* each) { return each->get_positional(); };
   const auto first = std::ranges::find_if(given, is_word);
   const auto flag = std::find_if_not(first, given.end(), is_word);
-  if (std::none_of(flag, given.end(), is_word)) {
+  // "--expires 2 weeks" is refused anyway, and with the list of units.
+  const auto last =
+      flag == given.end() || (*flag)->results().empty() ? std::string() : (*flag)->results().back();
+  const bool lacks_unit = flag != given.end() && (*flag)->get_name() == "--expires" &&
+                          last.find_first_not_of("0123456789") == std::string::npos && last != "0";
+  if (lacks_unit || std::none_of(flag, given.end(), is_word)) {
     return {};
   }
   return Error{ErrorCode::value_invalid,

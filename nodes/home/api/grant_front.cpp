@@ -117,11 +117,12 @@ GrantFront::GrantFront(http::EventLoop& loop, ApiContext context, bool is_home, 
                                        cli::version)),
       open_routes_(audience_guard({})) {
   add_app_routes(open_routes_);
-  // The app asks this while another of its requests is slow.
-  open_routes_.add({"GET", "/healthz"},
-                   [](const http::ExchangePtr& exchange, const http::PathValues& /*values*/) {
-                     exchange->respond(json_response(200, R"({"status":"ok"})"));
-                   });
+  // The app asks this while another of its requests is slow. Strangers on the internet get nothing.
+  open_routes_.add({"GET", "/healthz"}, [](const http::ExchangePtr& exchange,
+                                           const http::PathValues& /*values*/) {
+    exchange->respond(exchange->request().is_lan ? json_response(200, R"({"status":"ok"})")
+                                                 : http::problem_of({ErrorCode::not_found, ""}));
+  });
   add_sign_in_routes(open_routes_, check_, [this](const Verified& login) {
     return api_for(login, to_text(login.shown.grants.at(0).id)).session();
   });

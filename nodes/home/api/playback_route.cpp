@@ -12,6 +12,7 @@
 #include "nodes/home/media/film_encoding.hpp"
 #include "nodes/home/media/film_plan.hpp"
 #include "nodes/home/media/film_versions.hpp"
+#include "nodes/home/media/hls_playlist.hpp"
 
 #include <algorithm>
 #include <array>
@@ -110,7 +111,8 @@ nlohmann::ordered_json plan_json(const home::Item& item, const PlaybackRequest& 
     const bool needs_subtitles = asked.lists_subtitles && plan.subtitles.track;
     if (takes_media_playlist && !needs_subtitles && plan.rendition.copies_video &&
         item.details.picture.transfer != home::Transfer::sdr) {
-      json["url"] = urls.renditions_url(item) + "/index.m3u8?" + film_query(plan.rendition);
+      json["url"] = urls.renditions_url(item) + "/index.m3u8?" + film_query(plan.rendition) +
+                    "&stamp=" + media::film_stamp(item);
     }
   }
   if (plan.subtitles.track && !plan.rendition.burnt_subtitle) {

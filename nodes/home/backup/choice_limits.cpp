@@ -164,13 +164,18 @@ std::set<std::string> given_by(const std::string& file, const std::string& text)
 
 void ChoiceLimit::change(const std::set<std::string>& before, const std::set<std::string>& after,
                          std::int64_t now_ms) {
-  at_ms = std::max(at_ms + 1, now_ms);
-  if (!after.contains(whole_library)) {  // That withdraws none of the folders before it.
+  for (const auto& each : given) {  // The clock may have been set back.
+    now_ms = std::max(now_ms, each.second + 1);
+  }
+  now_ms = std::max(now_ms, at_ms + 1);
+  // The whole library withdraws none of the folders before it.
+  if (!std::ranges::includes(after, before) && !after.contains(whole_library)) {
+    at_ms = now_ms;
     std::erase_if(given, [&after](const auto& each) { return !after.contains(each.first); });
   }
   for (const auto& name : after) {
     if (!before.contains(name)) {
-      given[name] = at_ms;
+      given[name] = now_ms;
     }
   }
 }

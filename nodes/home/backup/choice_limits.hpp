@@ -20,14 +20,14 @@ namespace hearth::backup {
 /// ChoiceLimit is the most that one choice may give. Whatever was given before `at_ms`, and is not
 /// in `given`, has been withdrawn.
 struct ChoiceLimit {
-  std::int64_t at_ms = 0;                          ///< Of the last change. Zero: none is known.
+  std::int64_t at_ms = 0;                          ///< Of the last withdrawal. Zero: none is known.
   std::map<std::string, std::int64_t> given = {};  ///< With the time since when.
   friend bool operator==(const ChoiceLimit&, const ChoiceLimit&) = default;
 
   /// Notes that the owner has replaced `before` by `after`.
   void change(const std::set<std::string>& before, const std::set<std::string>& after,
               std::int64_t now_ms);
-  /// Keeps what both have, and what only one has if that is newer than the other's last change.
+  /// Keeps what both have, and what only one has if that is newer than the other's `at_ms`.
   void merge(const ChoiceLimit& other);
   /// The `text` of `file` without what has been withdrawn.
   [[nodiscard]] std::string narrowed(const std::string& file, const std::string& text) const;

@@ -313,7 +313,7 @@ class Restoration {
     file->second.assign(text.begin(), text.end());
     told_.emplace_back(
         "Phones may not play on the TVs and speakers of this network until you allow that again "
-        "under Settings, Screens.");
+        "under Settings, Screens, or run `hearth screen phones on`.");
   }
 
   /// The owner may have taken these back since the backup.

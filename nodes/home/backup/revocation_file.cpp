@@ -40,7 +40,8 @@ std::optional<RevocationFile> revocations_in(const nlohmann::json& json) {
       file.entries[subject] = {at_ms, std::move(*bytes)};
     } else if (const auto name = subject.substr(prefix.size());
                std::ranges::contains(giving_choices(), name)) {
-      file.choices[name].change({}, given_by(name, {bytes->begin(), bytes->end()}), at_ms);
+      file.choices[name].at_ms = at_ms;
+      file.admit(name, {bytes->begin(), bytes->end()}, at_ms);
     }
   }
   const auto choices = json.value("choices", nlohmann::json::object());

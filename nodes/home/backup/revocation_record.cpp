@@ -161,6 +161,10 @@ struct RevocationRecord::State {
         ports.tell({.found = std::move(news)});
       }
     }
+    const auto has_withdrawal = [](const auto& each) { return each.second.at_ms != 0; };
+    if (!bytes && file.entries.empty() && std::ranges::none_of(file.choices, has_withdrawal)) {
+      return {};
+    }
     const auto text = for_outside().text();
     lock.unlock();
     return bytes && std::ranges::equal(bytes.value(), Bytes(text.begin(), text.end()))

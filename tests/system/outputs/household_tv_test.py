@@ -324,8 +324,8 @@ class HouseholdTvTest(LimitedOrderTests, HouseholdTvSite):
             wait_for("the slide", lambda at=index: self.public.json(player, owner)["index"] == at)
             self.assertEqual(self.public.json(player, owner)["state"], "paused")
 
-    def test_the_apps_ping_is_answered_at_every_address(self):
-        self.assertEqual([at.status("/healthz") for at in (self.lan, self.public)], [200, 200])
+    def test_the_apps_ping_is_answered_on_the_wifi_but_not_to_the_internet(self):
+        self.assertEqual([at.status("/healthz") for at in (self.lan, self.public)], [200, 404])
 
     def test_no_refusal_describes_a_private_film(self):
         page, owner, eve = self.add_tv(), self.home.sign_in(), self.sign_in_limited("Eve")
