@@ -6,6 +6,9 @@ import { extname, join } from "node:path";
 import { gzipSync } from "node:zlib";
 import type { Plugin } from "vite";
 
+/** Smaller blocks than the default's follow the changing statistics of a bundle better. */
+const tightest = { level: 9, memLevel: 6 };
+
 const types: Record<string, string> = {
   ".css": "text/css; charset=utf-8",
   ".html": "text/html; charset=utf-8",
@@ -36,7 +39,7 @@ function entry(root: string, path: string): string {
   if (!type) throw new Error(`${path} has no media type: add its extension to tools/embed.ts`);
   const bytes = readFileSync(join(root, path));
   const digest = createHash("sha256").update(bytes).digest("hex").slice(0, 20);
-  const gzip = type === "image/png" ? Buffer.alloc(0) : gzipSync(bytes, { level: 9 });
+  const gzip = type === "image/png" ? Buffer.alloc(0) : gzipSync(bytes, tightest);
   return `File{"${path}", "${type}", "${digest}",\n${literal(bytes)},\n${literal(gzip)}},\n`;
 }
 

@@ -18,7 +18,7 @@ import { useKeptScroll } from "../state/router";
 import { hrefOf } from "../state/session";
 import { Icon } from "../ui/controls";
 import { EditableRow } from "../ui/row_editor";
-import { Empty, Failure, Loading } from "../ui/states";
+import { Empty, Failure, lazy, Loading } from "../ui/states";
 import { rows, tiles, Virtual } from "../ui/virtual";
 import { isFavourite } from "../library/changes";
 import { obstacleOf } from "../library/contents";
@@ -29,11 +29,12 @@ import { Cover, isFeature } from "./cover";
 import { MoreButton } from "./menu";
 import type { PagedList, Sequence } from "../library/paged_list";
 import { ownPlaylist } from "../library/playlist_edits";
-import { PhotoEditor } from "./photo_editor";
 import { RatingMark } from "./rating";
 import { TrackEditor } from "./track_editor";
 import { lastSeenIn, openViewer } from "./open_viewer";
 import { t } from "../words/words";
+
+const PhotoEditor = lazy(async () => (await import("./photo_editor")).PhotoEditor);
 
 export interface ItemProps {
   item: Item;
