@@ -188,8 +188,7 @@ Result<LibraryAnswer> LibraryMachine::answer(const LibraryQuestion& question,
   if (wanted != nullptr) {
     const bool is_play = wanted->is<CountPlay>() && !view.personal().has_applied(wanted->id);
     auto changed = personal_.change(*wanted, caller, step);
-    if (const auto notice =
-            changed ? notice_of(*wanted, is_play, changed.value(), caller) : std::nullopt) {
+    if (const auto notice = notice_of(*wanted, is_play, changed, caller)) {
       effects.notify(*notice);
     }
     has_personal_work_ = has_personal_work_ || personal_.has_backlog();
