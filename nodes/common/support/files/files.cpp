@@ -3,6 +3,7 @@
 #include "nodes/common/support/files/folder_anchor.hpp"
 #include "nodes/common/support/files/output_target.hpp"
 #include "nodes/common/support/files/unique_fd.hpp"
+#include "nodes/common/support/monitoring/logging.hpp"
 #include "storage/input/bounded_file.hpp"
 
 #include <algorithm>
@@ -35,6 +36,21 @@ Result<void> write_in_place(const fs::path& path, BytesView bytes) {
     return file_error(stream ? errno : ENOENT, path, "cannot write");
   }
   return {};
+}
+
+/// The tools of a NAS change the modes of whole trees. Closing the data folder hides its other
+/// secrets too. A FAT medium accepts the change, but does not make it.
+bool make_private_in_data_folder(const fs::path& secret) {
+  const auto folder = secret.parent_path();
+  struct stat status {};
+  if (!is_there(folder / "role") || ::chmod(secret.c_str(), 0600) != 0 ||
+      ::stat(secret.c_str(), &status) != 0 || (status.st_mode & 077U) != 0) {
+    return false;
+  }
+  static_cast<void>(::chmod(folder.c_str(), 0700));
+  logs::warning("data.exposed", "other users could read a secret file, so its mode is 0600 again",
+                {{"path", secret.string()}});
+  return true;
 }
 
 }  // namespace
@@ -80,7 +96,7 @@ bool is_there(const fs::path& path) {
 Result<void> check_private(const fs::path& path) {
   struct stat status {};
   if (::stat(path.c_str(), &status) == 0 && S_ISREG(status.st_mode) &&
-      (status.st_mode & 077U) != 0) {
+      (status.st_mode & 077U) != 0 && !make_private_in_data_folder(path)) {
     return Error{
         ErrorCode::not_readable,
         fmt::format("{} can be read by others; make its mode 0600, or mount a FAT or exFAT "

@@ -25,6 +25,7 @@ namespace hearth {
 [[nodiscard]] bool is_there(const std::filesystem::path& path);
 
 /// Errors: `not_readable` when others than its owner may read or write the file, which is there.
+/// One in a data folder is made private instead, if that is possible.
 [[nodiscard]] Result<void> check_private(const std::filesystem::path& path);
 
 /// Also `value_invalid` for files longer than `bytes_max`.

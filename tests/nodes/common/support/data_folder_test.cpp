@@ -94,7 +94,14 @@ TEST_F(DataFolderTest, KeepsItsKeysToItself) {
   EXPECT_EQ(folder.value()->create_identity().error().code, ErrorCode::already_exists);
 
   ASSERT_EQ(::chmod((path_ / "identity").c_str(), 0640), 0);
-  EXPECT_EQ(folder.value()->identity().error().code, ErrorCode::not_readable);
+  EXPECT_TRUE(folder.value()->identity());
+  ASSERT_EQ(::stat((path_ / "identity").c_str(), &status), 0);
+  EXPECT_EQ(status.st_mode & 0777U, 0600U);
+
+  // Outside of a data folder, the mode is not ours to change.
+  std::filesystem::remove(path_ / "role");
+  ASSERT_EQ(::chmod((path_ / "identity").c_str(), 0640), 0);
+  EXPECT_EQ(load_identity(path_ / "identity").error().code, ErrorCode::not_readable);
 }
 
 TEST_F(DataFolderTest, FilesAreReplacedWhole) {
