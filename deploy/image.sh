@@ -47,7 +47,8 @@ trap 'rm -rf --one-file-system "$work"' EXIT
 image="$work/image"
 
 make_base() {
-  mmdebstrap --quiet --variant=apt --architectures="$architecture" --include=ca-certificates \
+  mmdebstrap --quiet --variant=apt --architectures="$architecture" \
+    --include=ca-certificates,tzdata \
     --dpkgopt='path-exclude=/usr/share/man/*' --dpkgopt='path-exclude=/usr/share/locale/*' \
     --dpkgopt='path-exclude=/usr/share/doc/*' --dpkgopt='path-include=/usr/share/doc/*/copyright' \
     --dpkgopt='path-include=/usr/share/doc/hearth/*' \

@@ -1,26 +1,34 @@
 #include "nodes/home/roles/host_zone.hpp"
 
+#include <ctime>
 #include <memory>
 #include <unicode/timezone.h>
 #include <unicode/unistr.h>
 
 namespace hearth::cli {
 
+namespace {
+
+/// The C library reads the system's tzdata, which is kept up to date. ICU's copy is not.
+std::int64_t system_offset_s(std::time_t at_s) {
+  std::tm local{};
+  return ::localtime_r(&at_s, &local) != nullptr ? local.tm_gmtoff : 0;
+}
+
+}  // namespace
+
 HostZone host_zone() {
-  const std::shared_ptr<const icu::TimeZone> zone(icu::TimeZone::detectHostTimeZone());
+  const std::unique_ptr<const icu::TimeZone> zone(icu::TimeZone::detectHostTimeZone());
   if (!zone || (zone->getRawOffset() == 0 && zone->useDaylightTime() == 0)) {
     return {};
   }
+  ::tzset();
   HostZone host;
   icu::UnicodeString id;
   zone->getID(id).toUTF8String(host.name);
-  host.offset = [zone](std::int64_t at_s, bool is_local) {
-    std::int32_t standard_ms = 0;
-    std::int32_t summer_ms = 0;
-    auto status = U_ZERO_ERROR;  // A time beyond ICU's calendar keeps the offset zero.
-    zone->getOffset(static_cast<UDate>(at_s) * 1000, static_cast<UBool>(is_local), standard_ms,
-                    summer_ms, status);
-    return (standard_ms + summer_ms) / 60'000;
+  host.offset = [](std::int64_t at_s, bool is_local) {
+    const auto utc_s = is_local ? at_s - system_offset_s(at_s - system_offset_s(at_s)) : at_s;
+    return static_cast<std::int32_t>(system_offset_s(utc_s) / 60);
   };
   return host;
 }
