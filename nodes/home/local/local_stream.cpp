@@ -5,6 +5,9 @@
 
 #include <algorithm>
 #include <fcntl.h>
+#include <netinet/in.h>
+#include <netinet/tcp.h>
+#include <sys/ioctl.h>
 #include <sys/socket.h>
 #include <utility>
 
@@ -14,6 +17,17 @@ namespace {
 
 /// The size of a read. A longer range of a file goes by sendfile, if the consumer allows it.
 constexpr std::uint64_t local_chunk_bytes = 256U << 10U;
+
+/// Whether sendfile(2) has long given a socket nothing, although its client has taken all. A mount
+/// like rclone's hangs in that way while it still answers `DriveMonitor` from its cache.
+bool waits_for_disk(const UniqueFd& socket) {
+  tcp_info info{};
+  socklen_t bytes = sizeof info;
+  int unsent = 0;
+  return ::getsockopt(socket.get(), IPPROTO_TCP, TCP_INFO, &info, &bytes) == 0 &&
+         ::ioctl(socket.get(), TIOCOUTQ, &unsent) == 0 && unsent == 0 &&
+         Millis(info.tcpi_last_data_sent) >= Millis(content_wait_max) * 3 / 4;
+}
 
 }  // namespace
 
@@ -126,6 +140,7 @@ void LocalStream::send_file(int socket) {
     done(Error{ErrorCode::overloaded, "the home has too many open files"});
     return;
   }
+  start_deadline();
   const auto file = std::static_pointer_cast<FileContent>(content_);
   file->disk().sends.post(
       [file, done, to = socket_, offset = fetch_.offset, end = fetch_.end](std::any& /*kept*/) {
@@ -140,7 +155,9 @@ void LocalStream::on_sent(const Result<void>& sent) {
 
 void LocalStream::start_deadline() {
   deadline_ = loop_.after(content_wait_max, [weak = weak_from_this()] {
-    if (const auto self = weak.lock()) {
+    if (const auto self = weak.lock(); self && self->socket_ && !waits_for_disk(*self->socket_)) {
+      self->start_deadline();
+    } else if (self) {
       self->finish(Error{ErrorCode::timed_out, "the home could not read this item in time"});
     }
   });
