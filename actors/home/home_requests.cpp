@@ -426,20 +426,21 @@ Result<LibraryAnswer> HomeMachine::answer_caller(const AccessCaller& caller,
     return Error{ErrorCode::not_allowed, "not for guests"};
   }
   HEARTH_TRY_VALUE(served, served_by(question, caller, access_));
-  const auto asker = library_caller(served, now);
+  auto asker = library_caller(served, now);
   if (const auto id = sole_id(question);
       caller.rights.is_owner() && asker.scope.is_all() && access_.is_link(id)) {
     HEARTH_TRY_VALUE(link, access_.holding(id, access_context(now)));
     HEARTH_TRY_VALUE(linked, library_->open_link(link, family_scopes()));
     const PlaceGuard guard{library_->store(), withheld_by(link)};
-    return guard.describe(question, library_answer(linked.answer(question)));
+    return guard.describe(library_answer(linked.answer(question)));
   }
   const auto guard = guard_for(caller, now);
+  asker.conceals = guard.conceals();
   if (std::holds_alternative<PersonalChange>(question)) {
     const PlaylistLinks links{*library_, access_, access_context(now)};
-    return recorded(guard.describe(question, links.change(question, asker, effects)));
+    return recorded(guard.describe(links.change(question, asker, effects)));
   }
-  return guard.describe(question, library_->answer(question, asker, effects));
+  return guard.describe(library_->answer(question, asker, effects));
 }
 
 FoundStream HomeMachine::locate(const Result<AccessCaller>& caller, const StreamRequest& request,

@@ -2,9 +2,9 @@
 
 #include "actors/library/entries/artwork.hpp"
 #include "actors/library/entries/motion_photos.hpp"
+#include "actors/library/names/legacy_text.hpp"
 #include "actors/library/names/text_folding.hpp"
 #include "messages/base/text.hpp"
-#include "messages/home/library_question.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -41,8 +41,7 @@ bool shows_words(const Item& item, const std::string& query) {
 
 }  // namespace
 
-Result<LibraryAnswer> PlaceGuard::describe(const LibraryQuestion& question,
-                                           Result<LibraryAnswer> answer) const {
+Result<LibraryAnswer> PlaceGuard::describe(Result<LibraryAnswer> answer) const {
   auto* page = answer ? std::get_if<ItemsPage>(&answer.value()) : nullptr;
   if (page == nullptr || rule == Withheld::nothing) {
     return answer;
@@ -54,14 +53,22 @@ Result<LibraryAnswer> PlaceGuard::describe(const LibraryQuestion& question,
       item.art_extension.clear();
     }
   }
-  // A search for the name of a town must not find the photos whose keywords have it.
-  if (const auto* search = std::get_if<SearchItems>(&question)) {
-    const auto dropped = std::erase_if(page->items, [search](const Item& item) {
-      return is_withheld(item) && !shows_words(item, search->query);
-    });
-    page->total -= std::min(page->total, static_cast<std::uint32_t>(dropped));
-  }
   return answer;
+}
+
+ConcealsMatch PlaceGuard::conceals() const {
+  if (rule == Withheld::nothing) {
+    return {};
+  }
+  return [guard = *this](const ItemId& id, const std::string& words) {
+    const auto slot = guard.store.find(id);
+    if (slot == no_slot || guard.store.at(slot).kind == ItemKind::audio) {
+      return false;
+    }
+    auto item = guard.store.item(slot);
+    item.context.file_name = display_name(guard.store.at(slot).name());
+    return withholds(rule_for(guard, id), item) && !shows_words(item, words);
+  };
 }
 
 FoundStream PlaceGuard::admit(const StreamRequest& request, FoundStream found) const {

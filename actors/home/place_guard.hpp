@@ -14,9 +14,10 @@ struct PlaceGuard {
   Withheld rule = Withheld::nothing;
   LibraryScope originals = {};  ///< The folders that the guest gets whole in spite of `rule`.
 
-  /// Returns the answer to `question` as the guest may have it.
-  [[nodiscard]] Result<LibraryAnswer> describe(const LibraryQuestion& question,
-                                               Result<LibraryAnswer> answer) const;
+  /// Returns an answer as the guest may have it.
+  [[nodiscard]] Result<LibraryAnswer> describe(Result<LibraryAnswer> answer) const;
+  /// Keeps a search for a town or a person from finding the photos whose keywords have that name.
+  [[nodiscard]] ConcealsMatch conceals() const;
   /// Returns the stream, or the refusal `not_allowed` if its bytes could tell a place.
   [[nodiscard]] FoundStream admit(const StreamRequest& request, FoundStream found) const;
 };

@@ -154,6 +154,7 @@ LibraryView PersonalLibrary::view_for(const LibraryCaller& caller,
   view.set_household({&log_.accounts(), caller.family, std::max(caller.now, now_),
                       caller.family_scopes, caller.scope});
   view.set_tv(caller.tv);
+  view.set_conceals(caller.conceals);
   return view;
 }
 

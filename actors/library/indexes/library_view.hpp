@@ -52,6 +52,7 @@ class LibraryView {
   void set_household(Household household) { household_ = std::move(household); }
   void set_knows_cards(bool knows_cards) { knows_cards_ = knows_cards; }
   void set_tv(const ItemId& tv) { tv_ = tv; }
+  void set_conceals(ConcealsMatch conceals) { conceals_ = std::move(conceals); }
   void set_approved(const LinkApproval& approved) { approved_ = approved; }
   /// The view of only those of `folders` that are in this one. No folders, or the root among them,
   /// leave it as it is.
@@ -84,6 +85,7 @@ class LibraryView {
   /// As the free functions, but without a cover file that a link does not give.
   [[nodiscard]] bool shows_cover(const StoredEntry& entry) const;
   [[nodiscard]] bool shows_picture(const StoredEntry& entry) const;
+  [[nodiscard]] const ConcealsMatch& conceals() const { return conceals_; }
   [[nodiscard]] bool is_narrowed() const { return is_narrowed_; }
   /// False for a link to one file, which is then an item by itself, without the later parts of its
   /// film. Cached lists and stored marks must not depend on this.
@@ -111,6 +113,7 @@ class LibraryView {
   Household household_;
   mutable std::optional<std::vector<ForeignPlaylist>> foreign_playlists_;
   LinkApproval approved_;
+  ConcealsMatch conceals_;
   ItemId tv_;
   bool is_narrowed_ = false;
   bool knows_cards_ = true;

@@ -435,7 +435,10 @@ Result<ItemsPage> CatalogueIndex::search(const SearchItems& query, const Library
       return static_cast<char>(search.place(ref, found.size())) + list.source.key(ref);
     };
   }
-  auto page = page_of(items, request.value(), results, found);
+  // They are left out before the page is cut, because its total and its cursor would tell too.
+  auto told = view.conceals() ? found : Refs();
+  std::erase_if(told, [&](Ref ref) { return view.conceals()(items.id(ref), query.query); });
+  auto page = page_of(items, request.value(), results, view.conceals() ? told : found);
   if (query.options.only_filters && narrowed.is_narrowed()) {
     widen_album_ids(items, {view, index_of(view)}, page);
   }
