@@ -25,11 +25,6 @@ constexpr std::string_view motion_suffix = "_HEVC";
 /// Apple Photos names the still after a UUID, and adds this for the video.
 constexpr std::string_view apple_motion_suffix = "_3";
 
-bool is_uuid_stem(std::string_view stem) {
-  return stem.size() == 36 && std::ranges::count(stem, '-') == 4 &&
-         stem.find_first_not_of("0123456789ABCDEFabcdef-") == std::string_view::npos;
-}
-
 /// Tries the path `start` with each of `endings`, in the media folder of `neighbour`. Returns the
 /// first entry that exists and for which `accepts` is true, or `no_slot`.
 template <class Accepts>
@@ -59,8 +54,8 @@ bool is_live_photo(const StoredEntry& still, const StoredEntry& video) {
 }
 
 /// Returns (season, episode) for sorting. Season 0, the specials, wraps around and so sorts last.
-std::tuple<std::uint32_t, std::uint32_t> episode_numbers(const StoredEntry& episode) {
-  return {film_facts(episode).season - 1U, episode_rank(film_facts(episode))};
+std::tuple<std::uint32_t, std::uint64_t> episode_numbers(const StoredEntry& episode) {
+  return {film_facts(episode).season - 1U, episode_rank(episode)};
 }
 
 /// Returns what a series' id is hashed from: a database's name and id, or else the title and year.
@@ -92,6 +87,11 @@ const FilmFacts& film_facts(const StoredEntry& entry) {
 bool is_production(const StoredEntry& entry) {
   const auto role = film_facts(entry).role;
   return role == VideoRole::film || role == VideoRole::episode || role == VideoRole::extra;
+}
+
+bool is_uuid_stem(std::string_view stem) {
+  return stem.size() == 36 && std::ranges::count(stem, '-') == 4 &&
+         stem.find_first_not_of("0123456789ABCDEFabcdef-") == std::string_view::npos;
 }
 
 bool may_be_motion(const StoredEntry& entry) {
@@ -248,8 +248,13 @@ void keep_former_series(const CatalogueEntry& before, CatalogueEntry& after) {
   }
 }
 
-std::uint32_t episode_rank(const FilmFacts& facts) {
-  return facts.episode != 0 || facts.keys.is_episode_zero ? facts.episode : UINT32_MAX;
+std::uint64_t episode_rank(const StoredEntry& episode) {
+  const auto& facts = film_facts(episode);
+  const bool is_numbered = facts.episode != 0 || facts.keys.is_episode_zero;
+  if (!is_numbered && episode.disc == 0) {
+    return UINT64_MAX;
+  }
+  return std::uint64_t{episode.disc} << 32U | (is_numbered ? facts.episode : UINT32_MAX);
 }
 
 bool is_earlier_episode(const StoredEntry& one, const StoredEntry& other) {
@@ -261,7 +266,7 @@ bool is_earlier_episode(const StoredEntry& one, const StoredEntry& other) {
 std::string episode_key(const StoredEntry& episode) {
   constexpr std::size_t name_key_bytes_max = 320;
   const auto& facts = film_facts(episode);
-  auto key = ListKey().ordinal(facts.season).number(episode_rank(facts)).then("");
+  auto key = ListKey().ordinal(facts.season).number(episode_rank(episode)).then("");
   // A daily show's episode sorts by title, which starts with its date in a uniform format.
   const auto name = facts.episode == 0 && facts.keys.film != 0 ? episode.title() : episode.name();
   key.append(natural_key(name, name_key_bytes_max)).push_back('\0');

@@ -59,11 +59,15 @@ struct SeenSeries {
 /// this saves the old ids in `after` for favourites and links. A move to another series drops them.
 void keep_former_series(const CatalogueEntry& before, CatalogueEntry& after);
 
-/// The episode's number for sorting. An unnumbered episode gets `UINT32_MAX`, and so comes last.
-[[nodiscard]] std::uint32_t episode_rank(const FilmFacts& facts);
+/// The episode's number for sorting. Its disc counts first, because each disc may number its files
+/// anew. An unnumbered episode comes last.
+[[nodiscard]] std::uint64_t episode_rank(const StoredEntry& episode);
 /// Orders by season, with specials last, and then by number, with unnumbered episodes last.
 [[nodiscard]] bool is_earlier_episode(const StoredEntry& one, const StoredEntry& other);
 /// A unique sort key that gives the order of `is_earlier_episode`.
 [[nodiscard]] std::string episode_key(const StoredEntry& episode);
+
+/// Whether a file's name without its extension is a UUID, as in a library of Apple Photos.
+[[nodiscard]] bool is_uuid_stem(std::string_view stem);
 
 }  // namespace hearth::home

@@ -1,6 +1,7 @@
 #include "actors/library/entries/photo_shots.hpp"
 
 #include "actors/library/entries/catalogue_store.hpp"
+#include "actors/library/entries/film_files.hpp"
 #include "actors/library/names/capture_dates.hpp"
 #include "actors/library/names/edit_suffixes.hpp"
 #include "actors/library/names/text_folding.hpp"
@@ -68,6 +69,10 @@ ShotName shot_name_of(const CatalogueStore& store, const StoredEntry& photo) {
   // A Pixel phone writes "PXL_1.RAW-01.MP.COVER.jpg" and "PXL_1.RAW-02.ORIGINAL.dng".
   if (name.shot.starts_with("pxl_")) {
     name.shot.resize(std::min(name.shot.size(), name.shot.find('.')));
+  }
+  // Apple Photos adds "_4" for the second file of a pair of RAW and JPEG.
+  if (name.shot.ends_with("_4") && is_uuid_stem(name.shot.substr(0, name.shot.size() - 2))) {
+    name.shot.resize(name.shot.size() - 2);
   }
   if (const auto& mime = store.text(photo.mime); is_camera_raw(mime)) {
     name.form = ShotForm::raw;

@@ -21,7 +21,9 @@ std::uint32_t watched_season(const StoredEntry& episode) {
 ViewingOrder::Place viewing_place(const StoredEntry& episode) {
   const auto& facts = film_facts(episode);
   const bool is_placed = facts.before_season != 0;
-  const auto number = is_placed ? std::max(facts.before_episode, 1U) : episode_rank(facts);
+  const std::uint64_t before =
+      facts.before_episode == UINT32_MAX ? UINT64_MAX : std::max(facts.before_episode, 1U);
+  const auto number = is_placed ? before : episode_rank(episode);
   // Season zero wraps around to the highest number, so unplaced specials sort last.
   return {watched_season(episode) - 1U, number, !is_placed};
 }
@@ -35,8 +37,8 @@ bool is_watched_before(const StoredEntry& one, const StoredEntry& other) {
 bool follows_episode(const StoredEntry& later, const StoredEntry& episode) {
   const auto& one = film_facts(episode);
   const auto& other = film_facts(later);
-  const bool is_repeat = one.season == other.season && one.episode != 0 &&
-                         other.episode >= one.episode &&
+  const bool is_repeat = one.season == other.season && episode.disc == later.disc &&
+                         one.episode != 0 && other.episode >= one.episode &&
                          other.episode <= std::max(one.episode, one.last_episode) &&
                          (other.episode != one.episode || other.part <= one.part);
   const bool has_other_title = other.episode == one.episode &&

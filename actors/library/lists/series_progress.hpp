@@ -22,7 +22,7 @@ namespace hearth::home {
 class ViewingOrder {
  public:
   /// The season less one, the number, and whether it is no special that goes before that number.
-  using Place = std::tuple<std::uint32_t, std::uint32_t, bool>;
+  using Place = std::tuple<std::uint32_t, std::uint64_t, bool>;
 
   explicit ViewingOrder(const LibraryItems& items) : items_(items) {}
 

@@ -92,6 +92,17 @@ std::optional<EpisodeName> episode_outside_series(const VideoPath& path) {
   return daily && !daily->series.title.empty() && path.film.year == 0 ? daily : std::nullopt;
 }
 
+/// The number of the folder like "Disc 2" that the video lies in, or zero.
+std::uint32_t disc_number_of(const VideoPath& path) {
+  static const NamePattern number(R"(\d+$)");
+  for (std::size_t above = 0; above < path.discs; ++above) {
+    if (const auto found = number.find(path.folder(above).name)) {
+      return found->number(0);
+    }
+  }
+  return 0;
+}
+
 /// Finds the series' folder, if any. `own` is the series name from the file or its season folder.
 SeriesFolder series_folder_of(const VideoPath& path, const FilmName& own) {
   const auto season = season_folder_of(path);
@@ -200,6 +211,9 @@ SeriesFolder describe_as_episode(const VideoPath& path, const VideoEvidence& evi
   facts.episode = takes_stated ? stated.episode : read.episode;
   facts.last_episode = std::max(read.last_episode, stated.last_episode);
   facts.part = read.part;
+  // A name like "S01E05" and an NFO file count through the season, whatever the disc.
+  const bool counts_through = takes_stated || read_episode_name(path.name);
+  video.details.disc = counts_through ? 0 : disc_number_of(path);
   if (facts.season == 0) {
     facts.before_season = stated.before_season;
     facts.before_episode = stated.before_episode;
@@ -210,9 +224,11 @@ SeriesFolder describe_as_episode(const VideoPath& path, const VideoEvidence& evi
     video.title = read.title;
   } else if (video.title.empty() || read_episode_name(video.title) ||
              read_film_name(video.title).is_release) {
+    const auto disc = video.details.disc;
+    const auto start = disc == 0 ? "Episode " : "Disc " + std::to_string(disc) + ", episode ";
     video.title = facts.episode == 0 && !read.is_zero
                       ? path.name
-                      : "Episode " + std::to_string(facts.episode) + read.variant;
+                      : start + std::to_string(facts.episode) + read.variant;
   }
   const auto season = read_season_name(path.folder().name);
   auto own = season && !season->series.title.empty() ? season->series : read.series;
