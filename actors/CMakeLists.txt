@@ -91,6 +91,7 @@ hearth_layer(machines FOLDER actors
     library/works/film_work.cpp library/works/photo_copies.cpp library/works/recording.cpp
     library/works/recording_index.cpp library/works/split_images.cpp
     library/works/hard_links.cpp library/links/merged_groups.cpp
+    library/catalogue/misread_files.cpp
     library/catalogue/outdated_names.cpp library/catalogue/relocation.cpp
     link/authorization.cpp link/channel_machine.cpp link/data_pool_machine.cpp link/data_preface.cpp
     link/detour_policy.cpp link/dial_plan.cpp link/failure_detector.cpp link/frame_sender.cpp
@@ -217,6 +218,7 @@ hearth_layer(machines FOLDER actors
     library/works/album_credits.hpp library/works/album_editions.hpp library/works/film_cards.hpp
     library/works/film_work.hpp library/works/import_limits.hpp library/works/photo_copies.hpp
     library/works/likeness.hpp library/works/hard_links.hpp library/links/merged_groups.hpp
+    library/catalogue/misread_files.hpp
     library/catalogue/outdated_names.hpp library/catalogue/relocation.hpp
     library/names/home_zone.hpp
     library/works/recording.hpp library/works/recording_index.hpp library/works/split_images.hpp

@@ -456,7 +456,7 @@ FoundStream LibraryMachine::find_rendition(const CatalogueEntry& entry, const It
     }
     const auto& paths = entry.subtitle_paths;
     if (const auto from_end = tracks.size() - request.rendition.subtitle;
-        from_end <= paths.size()) {
+        tracks[request.rendition.subtitle].is_external && from_end <= paths.size()) {
       found.source.path = paths[paths.size() - from_end];
       found.source.subtitle_file = true;
     }

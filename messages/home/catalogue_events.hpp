@@ -40,8 +40,9 @@ struct CatalogueEntry {
   std::int64_t mtime_ns = 0;
   std::uint64_t inode = 0;
   std::string art_path;  ///< Of a folder cover in `folder`; empty: embedded, if the item has art.
-  std::string keywords = {};                     ///< The text of all other tags, for search.
-  std::vector<std::string> subtitle_paths = {};  ///< In `folder`, one for each external subtitle.
+  std::string keywords = {};  ///< The text of all other tags, for search.
+  /// In `folder`: the IDX and the SUB file of each VobSub, and then one for each external text.
+  std::vector<std::string> subtitle_paths = {};
   /// The locations in a playlist file, as it states them.
   std::vector<std::string> playlist = {};
   std::uint32_t probe_version = 0;  ///< Of the prober that read the file.

@@ -11,6 +11,8 @@ namespace hearth::home {
 inline constexpr std::size_t sounds_max = 32;
 inline constexpr std::size_t picture_subtitles_max = 32;
 inline constexpr std::size_t recording_parts_max = 128;
+/// From the sample size of an `ipcm` entry in MP4 to that of its `pcmC` box.
+inline constexpr std::uint64_t true_depth_distance = 22;
 
 /// One sound track of a film.
 struct SoundTrack {
@@ -27,6 +29,9 @@ struct SoundTrack {
   std::uint32_t bitrate_kbps = 0;    ///< Zero: unknown.
   /// Above zero: it is the Nth of the sound files beside the film. Never stored.
   std::uint32_t file = 0;
+  /// Above zero: the place in the file of a byte that misstates the depth of its PCM samples. The
+  /// true depth stands `true_depth_distance` bytes later.
+  std::uint64_t wrong_depth_at = 0;
   friend bool operator==(const SoundTrack&, const SoundTrack&) = default;
 };
 
@@ -66,6 +71,9 @@ struct PictureTraits {
   std::uint32_t own_peak_kbps = 0;        ///< Likewise, of its heaviest HLS segment.
   std::string codec_string = {};          ///< As in RFC 6381, such as "hvc1.2.4.H153.B0".
   std::vector<RecordingPart> parts = {};  ///< Empty unless the timestamps jump.
+  bool is_undecodable = false;            ///< The home's FFmpeg has no decoder for it.
+  /// It states neither primaries nor a matrix. FFmpeg writes that from RGB, with BT.601's matrix.
+  bool states_only_transfer = false;
   friend bool operator==(const PictureTraits&, const PictureTraits&) = default;
 };
 

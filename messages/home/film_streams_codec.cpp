@@ -36,6 +36,8 @@ void write_film_streams(wire::ItemDetails::Builder to, const ItemDetails& from) 
   streams.setKeyFrameSearchMs(picture.key_frame_search_ms);
   streams.setOwnMeanKbps(picture.own_mean_kbps);
   streams.setOwnPeakKbps(picture.own_peak_kbps);
+  streams.setIsUndecodable(picture.is_undecodable);
+  streams.setStatesOnlyTransfer(picture.states_only_transfer);
   if (!picture.codec_string.empty()) {
     streams.setCodecString(text_of(picture.codec_string));
   }
@@ -72,6 +74,8 @@ void read_film_streams(wire::ItemDetails::Reader from, FieldReader& in, ItemDeta
       .own_peak_kbps = streams.getOwnPeakKbps(),
       .codec_string = in.text(streams.getCodecString(), limits::name_bytes_max, "codec_string"),
       .parts = in.list<RecordingPart>(streams.getParts(), recording_parts_max, "parts"),
+      .is_undecodable = streams.getIsUndecodable(),
+      .states_only_transfer = streams.getStatesOnlyTransfer(),
   };
 }
 

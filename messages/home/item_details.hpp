@@ -51,7 +51,10 @@ struct Subtitle {
   std::uint32_t stream = 0;  ///< FFmpeg's stream index, for an embedded track.
   bool is_forced = false;    ///< It has only the lines that are foreign to the sound's language.
   bool is_default = false;
-  bool is_for_deaf = false;  ///< It also describes sounds (SDH).
+  bool is_for_deaf = false;    ///< It also describes sounds (SDH).
+  bool is_in_picture = false;  ///< It is closed captions, and `stream` is that of the picture.
+  /// Above zero: it is in the Nth VobSub beside the film, and `stream` is its id there.
+  std::uint8_t file = 0;
   friend bool operator==(const Subtitle&, const Subtitle&) = default;
 };
 
@@ -101,7 +104,7 @@ struct ItemDetails {
   std::uint32_t channels = 0;
   std::uint32_t bit_depth = 0;                   ///< Of the samples, or of a film's pixels.
   std::vector<Subtitle> subtitles = {};          ///< Those that are text.
-  std::vector<Subtitle> picture_subtitles = {};  ///< Embedded PGS, VobSub and DVB tracks.
+  std::vector<Subtitle> picture_subtitles = {};  ///< PGS, VobSub and DVB tracks.
   /// Of a film. `audio_codec`, `sample_rate_hz` and `channels` describe the default one.
   std::vector<SoundTrack> sounds = {};
   PictureTraits picture = {};

@@ -29,6 +29,8 @@ struct Subtitle {
   isForced @4 :Bool;
   isDefault @5 :Bool;
   isForDeaf @6 :Bool;
+  isInPicture @7 :Bool;
+  file @8 :UInt8;
 }
 
 struct SoundTrack {
@@ -44,6 +46,7 @@ struct SoundTrack {
   aacObjectType @9 :UInt8;
   bitrateKbps @10 :UInt32;
   file @11 :UInt32;
+  wrongDepthAt @12 :UInt64;
 }
 
 struct RecordingPart {
@@ -72,6 +75,8 @@ struct FilmStreams $Codec.noCodec {
   ownPeakKbps @17 :UInt32;
   codecString @18 :Text;
   parts @19 :List(RecordingPart);
+  isUndecodable @20 :Bool;
+  statesOnlyTransfer @21 :Bool;
 }
 
 struct TextTag $Codec.noCodec {

@@ -1,6 +1,7 @@
 #include "actors/library/catalogue/catalogue_machine.hpp"
 
 #include "actors/library/catalogue/better_copies.hpp"
+#include "actors/library/catalogue/misread_files.hpp"
 #include "actors/library/catalogue/next_version.hpp"
 #include "actors/library/entries/cue_tracks.hpp"
 #include "actors/library/entries/film_files.hpp"
@@ -21,18 +22,6 @@ namespace {
 
 bool has_embedded_art(const CatalogueEntry& entry) {
   return !entry.item.art_extension.empty() && entry.art_path.empty();
-}
-
-/// Releases up to 0.9 took OverDrive's chapters for keywords. Only those files are read again.
-bool has_unread_chapters(const StoredEntry& entry) {
-  return entry.kind == ItemKind::audio && entry.keywords().contains("<Markers>");
-}
-
-/// Releases up to 0.10 took a HEIF or AVIF photo's proof from its bytes, and not from its picture.
-bool has_outdated_proof(const CatalogueStore& store, Slot slot) {
-  const auto& mime = store.text(store.at(slot).mime);
-  return store.at(slot).proof != 0 && (mime.starts_with("image/hei") || mime == "image/avif") &&
-         proof_of_picture(store, slot) == 0;
 }
 
 /// It differs from the id of the place, which an item that has moved away may still have.
@@ -459,11 +448,10 @@ std::vector<std::pair<ItemId, KnownFile>> CatalogueMachine::known(const ScanScop
         KnownFile{entry.size, entry.mtime_ns, entry.inode, entry.disk, entry.id,
                   paths_hash({&store_.text(entry.art_path), 1}),
                   entry.lists ? paths_hash(entry.lists->subtitle_paths) : 0,
-                  has_unread_chapters(entry) || has_outdated_proof(store_, slot)
-                      ? 0
-                      : entry.probe_version,
+                  is_surely_misread(store_, slot) ? 0 : entry.probe_version,
                   entry.art_extension != TextId::empty && entry.art_path == TextId::empty, false,
-                  entry.kind == ItemKind::video, entry.fingerprint, entry.proof != 0});
+                  entry.kind == ItemKind::video, entry.fingerprint, entry.proof != 0, false,
+                  is_annotated(store_, slot)});
   }
   for (const auto& [id, file] : store_.rejected()) {
     if (is_rejected_in(scope, file)) {

@@ -163,6 +163,8 @@ struct KnownFile {
   std::uint64_t fingerprint = 0;
   bool has_proof = false;    ///< It has a content hash, to be recomputed if the file changes.
   bool wants_proof = false;  ///< Read the file even if unchanged, to compute its content hash.
+  /// It is an audiobook, or a photo to which somebody has added words.
+  bool is_annotated = false;
 };
 
 /// Starts a scan in one media folder, and cancels any that is under way there.

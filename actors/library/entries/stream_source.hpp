@@ -34,7 +34,8 @@ struct StreamSource {
   DiskState disk = {};
   std::uint64_t fingerprint = 0;
   CueCut cut = {};  ///< Set if `item` is a track of the disc image at `path`.
-  /// Other files that the stream needs: external audio tracks, then later parts or their subtitles.
+  /// Other files that the stream needs: external audio tracks, then later parts or their subtitles,
+  /// and then the IDX and the SUB file of a VobSub that is drawn into the picture.
   std::vector<StreamSource> more = {};
   /// Stands for the person or link that asks. Those who wait for pictures take turns by it.
   std::uint64_t asker = 0;

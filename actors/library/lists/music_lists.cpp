@@ -7,12 +7,32 @@
 #include "actors/library/entries/tag_values.hpp"
 #include "actors/library/lists/song_choices.hpp"
 
+#include <algorithm>
+#include <charconv>
 #include <functional>
 #include <utility>
 
 namespace hearth::home {
 
 namespace {
+
+/// Adds the name of an audiobook's series and its number in that, which may be 1.5. Returns false,
+/// and adds nothing, for any other item.
+bool add_place_in_series(const Item& album, ListKey& key) {
+  const auto series = album.details.is_audiobook ? album.details.tag("series") : "";
+  if (series.empty()) {
+    return false;
+  }
+  constexpr double part_max = 1e6;
+  auto text = album.details.tag("seriespart");
+  std::ranges::replace(text, ',', '.');
+  text.erase(0, text.find_first_of("0123456789"));
+  double part = part_max;
+  std::from_chars(text.data(), text.data() + text.size(), part, std::chars_format::fixed);
+  key.text(without_article(series))
+      .number(static_cast<std::uint64_t>(std::min(part, part_max) * 1000));
+  return true;
+}
 
 ListSource sorted_groups(const LibraryItems& items,
                          std::function<bool(const LibraryGroup&)> accepts, bool by_added) {
@@ -25,6 +45,9 @@ ListSource sorted_groups(const LibraryItems& items,
             const auto item = items.item(ref);
             ListKey key;
             key.time(by_added ? item.added_at_ms : 0).descending();
+            if (!add_place_in_series(item, key)) {
+              key.text(sort_name_of(item)).number(0);
+            }
             key.field(item, {SortField::title}).field(item, {SortField::artist});
             return key.number(item.details.year).then(item.id);
           }};
@@ -90,6 +113,9 @@ ListSource artist_albums_source(const LibraryItems& items, const LibraryGroup& a
     key.number(roles != 0 && (roles & main_roles) == 0 ? 1 : 0);
     key.number(roles != 0 && (roles & role_bit(ArtistRole::album_artist)) == 0 ? 1 : 0);
     key.number(album.album.empty() ? 1 : 0);
+    if (!add_place_in_series(album, key)) {
+      key.text("");
+    }
     key.ordinal(date.year).number(date.month).number(date.day);
     key.field(album, {SortField::title}).field(album, {SortField::artist});
     return key.number(album.details.year).then(album.id);

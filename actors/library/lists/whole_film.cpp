@@ -6,11 +6,14 @@
 #include "actors/library/names/film_names.hpp"
 #include "actors/library/names/legacy_text.hpp"
 #include "actors/library/names/text_folding.hpp"
+#include "actors/library/names/text_tags.hpp"
 #include "actors/library/names/track_labels.hpp"
+#include "messages/base/check.hpp"
 #include "messages/base/limits.hpp"
 #include "messages/base/text.hpp"
 
 #include <algorithm>
+#include <span>
 #include <tuple>
 
 namespace hearth::home {
@@ -29,10 +32,19 @@ bool has_same_streams(const StoredEntry& one, const StoredEntry& other) {
   };
   const auto is_same_sound = [](const SoundTrack& first, const SoundTrack& second) {
     return first.codec == second.codec && first.stream == second.stream &&
-           first.sample_rate_hz == second.sample_rate_hz;
+           first.sample_rate_hz == second.sample_rate_hz && first.wrong_depth_at == 0 &&
+           second.wrong_depth_at == 0;
   };
   return picture(one) == picture(other) && one.duration_ms != 0 && other.duration_ms != 0 &&
          std::ranges::equal(one.lists->sounds, other.lists->sounds, is_same_sound);
+}
+
+/// The IDX and the SUB file of a track that has a `file`.
+std::span<const std::string, 2> vobsub_paths(const CatalogueStore& store, Slot film,
+                                             const Subtitle& track) {
+  const auto& paths = store.at(film).lists->subtitle_paths;
+  HEARTH_CHECK(std::size_t{2} * track.file <= paths.size());
+  return std::span(paths).subspan(std::size_t{2} * (track.file - 1U)).first<2>();
 }
 
 void join_parts(const CatalogueStore& store, const FilmVersion& parts, Item& item) {
@@ -62,6 +74,11 @@ void join_parts(const CatalogueStore& store, const FilmVersion& parts, Item& ite
   for (auto& sound : details.sounds) {
     sound.has_gaps = true;  // A part's audio does not end exactly with its video.
   }
+  // The VobSub of a first part has no lines for the later ones.
+  std::erase_if(details.picture_subtitles, [&](const Subtitle& track) {
+    return track.file != 0 && !std::ranges::contains(store.at(parts.back()).lists->subtitle_paths,
+                                                     vobsub_paths(store, parts.front(), track)[0]);
+  });
   details.chapters.resize(std::min(details.chapters.size(), chapters_max));
   item.title.resize(std::min(item.title.size(), item.title.rfind(", part ")));
 }
@@ -144,7 +161,9 @@ Item version_item(const LibraryItems& items, Slot video) {
   auto version = items.view().shown(video);
   make_whole(items, video, version);
   // A link decides by this tag whether it gives the version's file.
-  std::erase_if(version.details.tags, [](const auto& tag) { return tag.first != "gps"; });
+  std::erase_if(version.details.tags, [](const auto& tag) {
+    return tag.first != "gps" && tag.first != undecodable_sound_tag;
+  });
   version.details.film = {.role = version.details.film.role,
                           .edition = version.details.film.edition};
   version.context.file_name = display_name(items.store().at(video).name());
@@ -185,10 +204,25 @@ void add_subtitle_of_part(const CatalogueStore& store, Slot part, std::uint32_t 
   }
   auto& source = first.more.emplace_back(source_of_file(store, part));
   source.item.details.subtitles.assign(track + 1, *found);
-  if (const auto from_end = static_cast<std::size_t>(own.end() - found); from_end <= paths.size()) {
+  if (const auto from_end = static_cast<std::size_t>(own.end() - found);
+      found->is_external && from_end <= paths.size()) {
     source.path = paths[paths.size() - from_end];
     source.subtitle_file = true;
   }
+}
+
+/// Appends to `film.more` the files that hold `track`, unless the film itself does.
+void add_vobsub(const CatalogueStore& store, Slot video, const Subtitle& track,
+                StreamSource& film) {
+  if (track.file == 0) {
+    return;
+  }
+  for (const auto& path : vobsub_paths(store, video, track)) {
+    film.more.push_back(
+        {.folder = film.folder, .path = path, .subtitle_file = true, .disk = film.disk});
+  }
+  // A conversion hands its waiting process only to one whose files have the same versions.
+  film.more.back().item.version.bytes.front() = track.file;
 }
 
 /// MPEG timestamps can jump within a file. If they do in any part of a film, this lists for FFmpeg
@@ -295,6 +329,10 @@ void add_film_sources(const LibraryItems& items, Slot video, const Rendition& re
     } else {
       source.more.push_back(source_of_file(store, part));
     }
+  }
+  if (const auto& tracks = source.item.details.picture_subtitles;
+      rendition.burnt_subtitle && *rendition.burnt_subtitle < tracks.size() && !is_text) {
+    add_vobsub(store, video, tracks[*rendition.burnt_subtitle], source);
   }
   list_stretches(source);
 }

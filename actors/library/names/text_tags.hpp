@@ -81,6 +81,8 @@ inline constexpr TextTag text_tags[] = {
     {"replaygain_album_peak", "replaygainalbumpeak", TagLevel::album, false},
     {"replaygain_track_gain", "replaygaintrackgain", TagLevel::track, false},
     {"replaygain_track_peak", "replaygaintrackpeak", TagLevel::track, false},
+    {"series", "series", TagLevel::album},
+    {"seriespart", "seriespart", TagLevel::album, false},
     {"showmovement", "showmovement showworkmovement shwm", TagLevel::shared, false},
     {"subtitle", "subtitle tit3 wmsubtitle", TagLevel::track},
     {"titlesort", "titlesort tsot xsot sonm wmtitlesortorder sortname", TagLevel::track},
@@ -91,6 +93,9 @@ inline constexpr TextTag text_tags[] = {
 };
 static_assert(std::size(text_tags) <= tags_max);
 static_assert(std::ranges::is_sorted(text_tags, {}, &TextTag::name));
+
+/// The tag that names the codec of a film's sound track which is left out, for want of a decoder.
+inline constexpr std::string_view undecodable_sound_tag = "undecodable_sound";
 
 [[nodiscard]] constexpr const TextTag* text_tag_named(std::string_view name) {
   const auto* found = std::ranges::lower_bound(text_tags, name, {}, &TextTag::name);

@@ -9,6 +9,7 @@
 #include "nodes/home/api/playback_request.hpp"
 #include "nodes/home/api/receiver_urls.hpp"
 #include "nodes/home/api/rendition_query.hpp"
+#include "nodes/home/media/encoding.hpp"
 #include "nodes/home/media/film_encoding.hpp"
 #include "nodes/home/media/film_plan.hpp"
 #include "nodes/home/media/film_versions.hpp"
@@ -100,6 +101,7 @@ nlohmann::ordered_json plan_json(const home::Item& item, const PlaybackRequest& 
   add("picture", plan.picture);
   add("sound", plan.sound);
   add("subtitles", plan.subtitles);
+  add_unless_default(json, "warning", media::sound_warning(item));
   add_unless_default(json, "warning", media::colour_warning(item, asked.device, plan));
   if (media::is_hls(plan.rendition.format)) {
     auto download = plan.rendition;
@@ -125,6 +127,13 @@ Result<home::Item> playable_version(const Result<home::Item>& shown, const Playb
   HEARTH_TRY(shown);
   HEARTH_TRY_VALUE(version, version_for(shown.value(), asked));
   HEARTH_TRY(check_playback(version, asked.choices));
+  // A player shows no reason for a segment that fails, so it is told before it begins.
+  if (version.details.picture.is_undecodable) {
+    const auto plan = media::plan_playback(version, asked.device, asked.choices);
+    HEARTH_TRY(plan.method == media::PlaybackMethod::original
+                   ? Result<void>()
+                   : media::check_decodable(version, plan.rendition));
+  }
   return std::move(version);
 }
 

@@ -40,8 +40,8 @@ std::vector<Track> tracks_of(const home::Item& file) {
   for (std::uint32_t at = 0; at < details.subtitles.size() + details.picture_subtitles.size();
        ++at) {
     const auto& subtitle = subtitle_at(details, at);
-    tracks.push_back(
-        {TrackKind::subtitle, at, subtitle.is_external ? beside_the_file : subtitle.stream});
+    const bool is_track = !subtitle.is_external && !subtitle.is_in_picture;
+    tracks.push_back({TrackKind::subtitle, at, is_track ? subtitle.stream : beside_the_file});
   }
   std::ranges::stable_sort(tracks, {}, [](const Track& track) {
     return std::pair(track.position != beside_the_file, track.position);
@@ -133,7 +133,7 @@ void describe_subtitle(const home::Item& film, std::uint32_t index, const Device
   json["IsTextSubtitleStream"] = is_text;
   json["SupportsExternalStream"] = is_text;
   // Extracting a track reads the whole film, so an app that can read it there does so.
-  if (is_original && !subtitle.is_external && profile.embeds(codec)) {
+  if (is_original && !subtitle.is_external && !subtitle.is_in_picture && profile.embeds(codec)) {
     json["DeliveryMethod"] = "Embed";
   } else if (is_text) {
     json["DeliveryMethod"] = "External";

@@ -83,6 +83,17 @@ bool is_heif(const StreamSource& source) {
          (source.item.mime.starts_with("image/hei") || source.item.mime == "image/avif");
 }
 
+/// Only the household gets a preview in place of the picture.
+ProbeTask picture_task(const StreamSource& source, const Rendition& rendition) {
+  const auto* type = media_type_of_extension(media_extension_of(source.path));
+  if (source.may_use_preview && type != nullptr && type->is_camera_raw) {
+    return ProbeTask::jpeg_or_stand_in;
+  }
+  return source.may_use_preview && is_heif(source) && fits_into(rendition, tile_side)
+             ? ProbeTask::preview
+             : ProbeTask::jpeg;
+}
+
 /// Only a JPEG file can be decoded at a fraction of its size.
 bool is_slow_to_shrink(const StreamSource& source, const Rendition& rendition) {
   const auto& item = source.item;
@@ -136,7 +147,7 @@ struct Extractor::Job {
     if (reads_whole_film) {
       return disk.subtitles;
     }
-    return task == ProbeTask::jpeg && is_slow_picture ? disk.pictures : disk.tiles;
+    return task != ProbeTask::preview && is_slow_picture ? disk.pictures : disk.tiles;
   }
 };
 
@@ -151,9 +162,7 @@ Result<Extractor::Job> Extractor::job_for(const ContentOrder& order,
   job.is_unasked = order.is_unasked;
   const bool is_jpeg = rendition.format == RenditionFormat::jpeg;
   if (is_jpeg) {
-    const bool tries_preview =
-        source.may_use_preview && is_heif(source) && fits_into(rendition, tile_side);
-    job.task = tries_preview ? ProbeTask::preview : ProbeTask::jpeg;
+    job.task = picture_task(source, rendition);
     job.is_slow_picture = is_slow_to_shrink(source, rendition);
     job.parameters.width_max = rendition.width_max;
     job.parameters.height_max = rendition.height_max;
@@ -173,8 +182,9 @@ Result<Extractor::Job> Extractor::job_for(const ContentOrder& order,
   }
   const auto version =
       is_jpeg || job.task == ProbeTask::art ? picture_decoder_version : decoder_version;
-  // The task keeps tiles from previews apart. Release 0.9 cached such tiles under the task `jpeg`.
-  const auto* mark = is_heif(source) ? "heif " : "";
+  // The task keeps tiles from previews apart. Earlier releases drew only JPEG photos as today.
+  const bool is_redrawn = source.item.kind == ItemKind::image && source.item.mime != "image/jpeg";
+  const auto* mark = is_redrawn ? "0.11 " : "";
   // The ctime shows an edit by a tool that keeps the size and restores the mtime.
   const auto name =
       fmt::format("{}{} {} {}x{} {} {} {} {} {}/{}", mark, version, static_cast<int>(job.task),

@@ -2,7 +2,6 @@
 
 #include "nodes/home/media/subtitle_timing.hpp"
 
-#include <algorithm>
 #include <mutex>
 #include <optional>
 #include <sstream>
@@ -76,15 +75,16 @@ class JoinedText {
 
 void open_joined_text(Extractor& extractor, const std::shared_ptr<const ContentOrder>& order,
                       const std::shared_ptr<FileContent>& file) {
-  // The sound files come first, and have no text.
   const auto& more = order->source.more;
-  const auto sounds = std::ranges::count(more, ItemKind::audio,
-                                         [](const StreamSource& each) { return each.item.kind; });
   std::vector sources{order->source};
   std::vector files{file};
   sources.front().more.clear();
-  sources.insert(sources.end(), more.begin() + sounds, more.end());
-  files.insert(files.end(), file->more().begin() + sounds, file->more().end());
+  for (std::size_t index = 0; index < more.size(); ++index) {
+    if (more[index].item.kind == ItemKind::video) {  // Sound files and VobSubs have no text.
+      sources.push_back(more[index]);
+      files.push_back(file->more()[index]);
+    }
+  }
 
   const auto joined = std::make_shared<JoinedText>(order, files.size());
   order->job = joined;

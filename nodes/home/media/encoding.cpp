@@ -127,6 +127,16 @@ Encoding encoding_of(const home::Item& item, const home::Rendition& rendition) {
   return encoding;
 }
 
+Result<void> check_decodable(const home::Item& item, const home::Rendition& rendition) {
+  const auto encoding = encoding_of(item, rendition);
+  if (item.details.picture.is_undecodable && encoding.has_video && !encoding.copies_video) {
+    return Error{ErrorCode::not_convertible,
+                 "the home cannot decode this film's picture (" + item.details.video_codec +
+                     "): play the original in a player that can, or convert it to H.264 or HEVC"};
+  }
+  return {};
+}
+
 Result<void> check_transcode(const home::Item& item, const home::Rendition& rendition) {
   if (!is_transcoded(rendition.format) ||
       (item.kind != home::ItemKind::audio && item.kind != home::ItemKind::video)) {
@@ -142,7 +152,7 @@ Result<void> check_transcode(const home::Item& item, const home::Rendition& rend
   if (item.duration_ms != 0 && rendition.start_ms >= item.duration_ms) {
     return Error{ErrorCode::range_invalid, "the start lies after the end of the item"};
   }
-  return {};
+  return check_decodable(item, rendition);
 }
 
 }  // namespace hearth::media

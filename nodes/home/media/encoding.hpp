@@ -63,4 +63,8 @@ struct Encoding {
   return *(std::upper_bound(steps.begin() + 1, steps.end(), value) - 1);
 }
 
+/// Errors: `not_convertible`, if the picture would be converted but the home cannot decode it.
+[[nodiscard]] Result<void> check_decodable(const home::Item& item,
+                                           const home::Rendition& rendition);
+
 }  // namespace hearth::media

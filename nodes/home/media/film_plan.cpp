@@ -1,12 +1,14 @@
 #include "nodes/home/media/film_plan.hpp"
 
 #include "actors/access/hidden_place.hpp"
+#include "actors/library/names/text_tags.hpp"
 #include "nodes/home/media/device_limits.hpp"
 #include "nodes/home/media/film_encoding.hpp"
 #include "nodes/home/media/hls_playlist.hpp"
 #include "nodes/home/media/track_choice.hpp"
 
 #include <algorithm>
+#include <fmt/format.h>
 #include <string>
 #include <utility>
 
@@ -86,6 +88,12 @@ class FilmPlanner {
     return subtitle >= details_.subtitles.size();
   }
 
+  /// Precondition: it `is_picture`.
+  [[nodiscard]] bool is_vobsub(std::optional<std::uint32_t> subtitle) const {
+    return details_.picture_subtitles.at(subtitle.value_or(0) - details_.subtitles.size()).file !=
+           0;
+  }
+
   [[nodiscard]] StreamPlan plan_subtitles(std::optional<std::uint32_t> track, bool burns) const {
     if (!track) {
       return {};
@@ -126,7 +134,8 @@ class FilmPlanner {
     if (choices_.handling_min > Handling::keep || !fault_of_picture().empty() ||
         !file_plays(sound) || !file_plays(sound_of(film_, 0)) || !begins_with_right_sound(begun) ||
         (!tags.empty() && !tag.empty() && std::ranges::count(tags, tag) == 0) ||
-        (is_picture(subtitle) && (choices_.subtitle || !device_.chooses_tracks))) {
+        (is_picture(subtitle) &&
+         (choices_.subtitle || !device_.chooses_tracks || is_vobsub(subtitle)))) {
       return std::nullopt;
     }
     PlaybackPlan plan{.picture = {Handling::keep, std::string(reason_to_keep)},
@@ -276,6 +285,16 @@ std::string_view colour_warning(const home::Item& film, const DeviceAbilities& d
   return picture.needs_dolby_vision && !is_decoded
              ? "The colours will be wrong unless a player with Dolby Vision gets the original file."
              : "";
+}
+
+std::string sound_warning(const home::Item& film) {
+  const auto codec = film.details.tag(home::undecodable_sound_tag);
+  return codec.empty() || !film.details.audio_codec.empty()
+             ? ""
+             : fmt::format(
+                   "The home cannot decode this film's sound ({}). It is silent unless the "
+                   "player decodes the original file.",
+                   codec);
 }
 
 std::string_view colour_warning_in_title(const home::Item& film) {

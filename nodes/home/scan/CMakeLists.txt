@@ -8,6 +8,7 @@ hearth_find_modules(VIPS vips gmodule-no-export-2.0)
 hearth_find_modules(LIBXML2 libxml-2.0)
 hearth_find_modules(LIBRAW libraw)
 hearth_find_modules(UCHARDET uchardet)
+hearth_find_modules(BROTLI libbrotlidec)
 
 hearth_layer(node_scan FOLDER nodes/home/scan
   SOURCES
@@ -44,24 +45,29 @@ hearth_layer(node_prober FOLDER nodes/home/scan
     decode/sound_hash.cpp decode/subtitle_converter.cpp decode/embedded_cue.cpp
     decode/description_text.cpp decode/motion_photo.cpp decode/picture_hash.cpp
     decode/film_rates.cpp decode/subtitle_layout.cpp decode/prose_text.cpp
-    decode/short_id3.cpp decode/tag_forms.cpp native_tags.cpp
+    decode/boxes.cpp decode/heif_file.cpp decode/heif_picture.cpp decode/jxl_file.cpp
+    decode/camera_clocks.cpp decode/recording_time.cpp decode/closed_captions.cpp
+    decode/vobsub_index.cpp decode/short_id3.cpp decode/tag_forms.cpp native_tags.cpp
     picture_prober.cpp probe_child.cpp prober.cpp stream_prober.cpp tag_prober.cpp
   HEADERS
     decode/audio_frames.hpp decode/byte_source.hpp decode/capture_time.hpp decode/media_tags.hpp
     decode/photo_metadata.hpp decode/pixels.hpp decode/playlist_text.hpp decode/subtitle_cues.hpp
     decode/short_id3.hpp decode/tag_forms.hpp decode/motion_photo.hpp decode/picture_hash.hpp
-    decode/description_text.hpp probe_child.hpp prober.hpp
+    decode/boxes.hpp decode/heif_file.hpp decode/jxl_file.hpp decode/camera_clocks.hpp
+    decode/closed_captions.hpp decode/description_text.hpp probe_child.hpp prober.hpp
   INTERNAL
     decode/film_survey.hpp decode/timestamp_jumps.hpp
     decode/av_input.hpp decode/av_picture.hpp decode/camera_raw.hpp
     decode/film_tracks.hpp decode/key_frame_index.hpp decode/tone_map.hpp
     decode/sound_hash.hpp decode/subtitle_converter.hpp decode/embedded_cue.hpp
     decode/film_rates.hpp decode/subtitle_layout.hpp decode/prose_text.hpp
+    decode/heif_picture.hpp decode/recording_time.hpp decode/vobsub_index.hpp
     native_tags.hpp source_stream.hpp
   PUBLIC hearth::node_scan
   PRIVATE
     fmt::fmt PkgConfig::TAGLIB PkgConfig::AVFORMAT PkgConfig::VIPS PkgConfig::XXHASH
-    PkgConfig::LIBXML2 PkgConfig::UCHARDET hearth::input_bounds nlohmann_json::nlohmann_json
+    PkgConfig::LIBXML2 PkgConfig::UCHARDET PkgConfig::BROTLI hearth::input_bounds
+    nlohmann_json::nlohmann_json
     ${LIBRAW_LINK_LIBRARIES})  # Its imported target would add -fopenmp.
 add_executable(hearth-prober prober_main.cpp)
 target_link_libraries(hearth-prober PRIVATE hearth::node_database_reader hearth::node_prober)

@@ -75,7 +75,7 @@ ReadDescriptions sort_descriptions(const Descriptions& descriptions, std::string
   for (std::size_t i = 0; i < descriptions.paths.size(); ++i) {
     const auto& path = descriptions.paths[i];
     const auto extension = description_extension(path);
-    if (path.starts_with('/') != takes_kept ||
+    if (path.starts_with('/') != takes_kept || extension == "idx" ||
         (descriptions.has_borrowed_json && extension == "json")) {
       continue;
     }
@@ -152,6 +152,19 @@ void identify_with_lookup(const Descriptions& descriptions, const ReadDescriptio
   probed.item.details.tags.insert(files.pictures.begin(), files.pictures.end());
 }
 
+/// A language in the name of a VobSub counts unless its IDX file has several tracks.
+void add_vobsub_tracks(const Descriptions& descriptions, std::vector<Subtitle>& tracks) {
+  for (const auto& [place, label] : descriptions.vobsubs) {
+    const auto& listed = descriptions.answers.at(place + 1).details.picture_subtitles;
+    for (const auto& each : listed) {
+      auto& track = tracks.emplace_back(label);
+      track.stream = each.stream;
+      track.language = label.language.empty() || listed.size() > 1 ? each.language : label.language;
+    }
+  }
+  tracks.resize(std::min(tracks.size(), picture_subtitles_max));
+}
+
 void date_by_evidence(const ReadDescriptions& read, bool is_from_camera, bool is_poster,
                       FileProbed& probed) {
   auto& item = probed.item;
@@ -189,7 +202,7 @@ void date_by_evidence(const ReadDescriptions& read, bool is_from_camera, bool is
 std::string_view description_extension(std::string_view name) {
   const auto dot = name.rfind('.');
   const auto extension = dot == std::string_view::npos ? "" : ascii_lower(name.substr(dot + 1));
-  for (const std::string_view known : {"nfo", "xmp", "json"}) {
+  for (const std::string_view known : {"nfo", "xmp", "json", "idx"}) {
     if (extension == known) {
       return known;
     }
@@ -295,8 +308,8 @@ std::string FolderDescriptions::nfo_path(std::string_view name, bool is_alone) c
   return path.empty() && is_alone ? path_named("movie.nfo") : path;
 }
 
-std::unique_ptr<Descriptions> FolderDescriptions::of(std::string_view name,
-                                                     const MediaType& type) const {
+std::unique_ptr<Descriptions> FolderDescriptions::of(std::string_view name, const MediaType& type,
+                                                     const FilmSidecars* sidecars) const {
   const bool is_video = type.prober == Prober::streams;
   const bool is_photo = type.prober == Prober::picture;
   const bool is_poster = is_photo && !film_keys_.empty() && film_keys_.contains(film_key(name));
@@ -340,6 +353,13 @@ std::unique_ptr<Descriptions> FolderDescriptions::of(std::string_view name,
     add(is_video ? nfo_path(name, found->is_alone) : std::string());
   }
   add(is_video ? series_nfo_ : std::string());
+  for (const auto& label : sidecars != nullptr ? sidecars->vobsubs : std::vector<Subtitle>()) {
+    const auto place = found->paths.size();
+    add(sidecars->subtitle_paths.at(std::size_t{2} * (label.file - 1U)));
+    if (place < found->paths.size()) {
+      found->vobsubs.emplace(place, label);
+    }
+  }
   found->stamp = static_cast<std::uint32_t>(stable_hash("", hash) >> 32U) | 1U;
   if (!is_video && !is_poster && found->paths.empty()) {
     found.reset();
@@ -368,6 +388,9 @@ void apply_descriptions(const Descriptions* descriptions, std::string_view own_t
     } else {
       identify(known, read, probed);
     }
+  }
+  if (facts.role == VideoRole::film || facts.role == VideoRole::episode) {
+    add_vobsub_tracks(known, item.details.picture_subtitles);
   }
   if (item.kind == ItemKind::image || facts.role == VideoRole::clip) {
     date_by_evidence(read, is_from_camera, known.is_poster, probed);

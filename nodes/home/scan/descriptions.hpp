@@ -20,7 +20,7 @@
 
 namespace hearth::home {
 
-/// "nfo", "xmp" or "json" if `name` ends so, in any case, and otherwise empty. Lives for ever.
+/// "nfo", "xmp", "json" or "idx" if `name` ends so, in any case, or else empty. Lives for ever.
 [[nodiscard]] std::string_view description_extension(std::string_view name);
 [[nodiscard]] bool is_series_nfo(std::string_view path);
 
@@ -37,6 +37,7 @@ struct Descriptions {
   std::unique_ptr<LookedUp> looked_up = {};
   /// Its JSON file is that of a photo of which it may be an edit. That can hide it, and no more.
   bool has_borrowed_json = false;
+  std::map<std::size_t, Subtitle> vobsubs = {};  ///< By the place of their IDX file in `paths`.
 };
 
 /// FolderDescriptions finds the descriptions of the files in one folder.
@@ -53,9 +54,9 @@ class FolderDescriptions {
   [[nodiscard]] std::string series_nfo() const;
   /// Takes the result of `main_playlist`.
   void set_disc_playlist(std::vector<std::string> clips);
-  /// Null for a song, and for a photo that has none.
-  [[nodiscard]] std::unique_ptr<Descriptions> of(std::string_view name,
-                                                 const MediaType& type) const;
+  /// Null for a song, and for a photo that has none. `sidecars` may be null.
+  [[nodiscard]] std::unique_ptr<Descriptions> of(std::string_view name, const MediaType& type,
+                                                 const FilmSidecars* sidecars = nullptr) const;
 
  private:
   [[nodiscard]] std::string path_named(const std::string& lower_name) const;

@@ -2,6 +2,7 @@
 
 #include "actors/library/entries/item_trace.hpp"
 #include "actors/library/names/stable_hash.hpp"
+#include "nodes/home/scan/decode/ascii.hpp"
 #include "nodes/home/scan/media_file.hpp"
 #include "nodes/home/scan/probe_answer.hpp"
 
@@ -10,6 +11,26 @@
 #include <fcntl.h>
 
 namespace hearth::home {
+
+namespace {
+
+/// The probe version by which a known file is judged. Most songs and photos that release 0.10 has
+/// read would give the same answer today, so they count as read by release 0.11.
+std::uint32_t version_of_known(const KnownFile& known, const MediaType& type) {
+  constexpr std::uint32_t songs_of_0_10 = 60;
+  constexpr std::uint32_t photos_of_0_10 = 62;
+  constexpr std::uint32_t step_to_0_11 = 2;
+  const bool has_failed = known.rejected && known.disk.sidecars == 0;
+  const bool is_of_0_10 = type.mime.starts_with("audio/")
+                              ? known.probe_version == songs_of_0_10
+                              : known.probe_version == photos_of_0_10 &&
+                                    type.prober == Prober::picture && !type.is_camera_raw &&
+                                    !is_one_of(type.extension, "heic heif hif avif jxl");
+  return known.probe_version +
+         (is_of_0_10 && !has_failed && !known.is_annotated ? step_to_0_11 : 0);
+}
+
+}  // namespace
 
 bool read_status(int folder, const char* name, struct statx& status) {
   return ::statx(folder, name, AT_SYMLINK_NOFOLLOW | AT_EMPTY_PATH, STATX_BASIC_STATS | STATX_BTIME,
@@ -40,7 +61,7 @@ bool is_unchanged(const FoundFile& file, const struct statx& status, DiskState d
   const auto* known = file.known;
   if (known == nullptr || known->wants_proof || known->size != status.stx_size ||
       known->mtime_ns != time_ns(status.stx_mtime) ||
-      known->probe_version < probe_version_of(*file.type)) {
+      version_of_known(*known, *file.type) < probe_version_of(*file.type)) {
     return false;
   }
   if (known->rejected) {

@@ -1,10 +1,15 @@
 #include "nodes/home/scan/decode/ascii.hpp"
 #include "nodes/home/scan/decode/av_picture.hpp"
 #include "nodes/home/scan/decode/camera_raw.hpp"
+#include "nodes/home/scan/decode/heif_file.hpp"
+#include "nodes/home/scan/decode/heif_picture.hpp"
+#include "nodes/home/scan/decode/jxl_file.hpp"
 #include "nodes/home/scan/decode/motion_photo.hpp"
 #include "nodes/home/scan/decode/photo_metadata.hpp"
 #include "nodes/home/scan/decode/picture_hash.hpp"
 #include "nodes/home/scan/prober.hpp"
+
+#include <algorithm>
 
 namespace hearth::home {
 
@@ -14,6 +19,17 @@ namespace {
 std::string_view picture_format(const ByteSource& file, const MediaType& type) {
   const auto format = picture_type_of(view_as_bytes(file.read(0, 16))).extension;
   return format == "bin" ? type.extension : format;
+}
+
+/// Its size is zero if only libavcodec can tell that.
+PictureHeader header_of(const ByteSource& file, std::string_view format) {
+  if (format == "jxl") {
+    return jxl_metadata(file);
+  }
+  return HeifFile(file)
+      .header()
+      .or_else([&file] { return read_picture_header(file); })
+      .value_or(PictureHeader{});
 }
 
 /// Returns the orientation that remains to be applied after decoding.
@@ -57,8 +73,11 @@ ProbeAnswer probe_picture(const ByteSource& file, const MediaType& type) {
     return answer;
   }
   const auto format = picture_format(file, type);
-  const auto header = read_picture_header(file).value_or(PictureHeader{});
-  const auto stored = header.size.width > 0 ? header.size : still_size(file, format);
+  const auto header = header_of(file, format);
+  auto stored = header.size.width > 0 ? header.size : still_size(file, format);
+  if (type.is_camera_raw) {
+    stored = std::ranges::max(stored, largest_embedded_jpeg(file).size, {}, &PictureSize::pixels);
+  }
   const auto size = stored.oriented(take_metadata(file, format, header, answer));
   answer.readable = size.width > 0 && size.height > 0;
   answer.kind = ItemKind::image;
@@ -81,24 +100,31 @@ ProbeAnswer probe_picture(const ByteSource& file, const MediaType& type) {
 std::uint32_t picture_proof(const ByteSource& file, const MediaType& type) {
   const auto format = picture_format(file, type);
   ProbeAnswer unused;
-  const auto header = read_picture_header(file).value_or(PictureHeader{});
-  return picture_hash(file, format, take_metadata(file, format, header, unused));
+  return picture_hash(file, format, take_metadata(file, format, header_of(file, format), unused));
 }
 
-Bytes picture_jpeg(const ByteSource& file, const MediaType& type, PictureSize box) {
-  auto jpeg = type.is_camera_raw ? camera_raw_jpeg(file, box) : Bytes{};
+Bytes picture_jpeg(const ByteSource& file, const MediaType& type, PictureSize box,
+                   StandIn stand_in) {
+  auto jpeg = type.is_camera_raw ? camera_raw_jpeg(file, box) : heif_jpeg(file, box);
   if (!jpeg.empty()) {
     return jpeg;
   }
   const auto format = picture_format(file, type);
   ProbeAnswer unused;
-  const auto orientation =
-      take_metadata(file, format, read_picture_header(file).value_or(PictureHeader{}), unused);
-  jpeg = shrink_to_jpeg(file, orientation, box);
-  if (!jpeg.empty()) {
-    return jpeg;
+  const auto header = header_of(file, format);
+  const auto orientation = take_metadata(file, format, header, unused);
+  const auto embedded = type.is_camera_raw ? largest_embedded_jpeg(file) : EmbeddedJpeg{};
+  // Otherwise the other decoders would find only a RAW file's thumbnail.
+  if (embedded.size.pixels() <= header.size.pixels()) {
+    jpeg = shrink_to_jpeg(file, orientation, box);
+    if (jpeg.empty()) {
+      jpeg =
+          shrink_to_jpeg(decode_still(file, format, box.oriented(orientation)), orientation, box);
+    }
   }
-  return shrink_to_jpeg(decode_still(file, format, box.oriented(orientation)), orientation, box);
+  return jpeg.empty() && stand_in == StandIn::allowed
+             ? shrink_to_jpeg(ByteSource(embedded.bytes), orientation, box)
+             : jpeg;
 }
 
 }  // namespace hearth::home

@@ -83,6 +83,7 @@ void clean_film_streams(ItemDetails& details) {
   for (auto& subtitle : details.picture_subtitles) {
     clean_names({&subtitle.language, &subtitle.title});
     subtitle.is_external = false;
+    subtitle.file = 0;
   }
 }
 
@@ -122,7 +123,8 @@ void clean(ItemDetails& details) {
     clean(value);
   }
   std::erase_if(details.tags, [](const auto& tag) {
-    return tag.second.empty() || (text_tag_named(tag.first) == nullptr && tag.first != "gps");
+    return tag.second.empty() || (text_tag_named(tag.first) == nullptr && tag.first != "gps" &&
+                                  tag.first != undecodable_sound_tag);
   });
   for (auto& chapter : details.chapters) {
     clean(chapter.title, limits::name_bytes_max);

@@ -9,6 +9,7 @@
 #include "nodes/common/sandbox/sandbox.hpp"
 #include "nodes/common/support/files/unique_fd.hpp"
 #include "nodes/home/scan/decode/description_text.hpp"
+#include "nodes/home/scan/decode/heif_picture.hpp"
 #include "nodes/home/scan/decode/key_frame_index.hpp"
 #include "nodes/home/scan/decode/pixels.hpp"
 #include "nodes/home/scan/decode/subtitle_converter.hpp"
@@ -99,6 +100,7 @@ Bytes carry_out(const Order& order) {
   }
   const auto stream = order.parameters.stream;
   const auto rate = order.parameters.frame_rate_mhz;
+  const PictureSize box{order.parameters.width_max, order.parameters.height_max};
   switch (order.task) {
     case ProbeTask::describe: return encode_probe_answer(probe(file, known));
     case ProbeTask::prove: {
@@ -108,10 +110,9 @@ Bytes carry_out(const Order& order) {
     }
     case ProbeTask::art: return embedded_art(file, known);
     case ProbeTask::lyrics: return read_lyrics(file, type);
-    case ProbeTask::jpeg:
-      return make_jpeg(file, known, {order.parameters.width_max, order.parameters.height_max});
-    case ProbeTask::preview:
-      return heif_preview_jpeg(file, {order.parameters.width_max, order.parameters.height_max});
+    case ProbeTask::jpeg: return make_jpeg(file, known, box);
+    case ProbeTask::jpeg_or_stand_in: return make_jpeg(file, known, box, StandIn::allowed);
+    case ProbeTask::preview: return heif_preview_jpeg(file, box);
     case ProbeTask::webvtt: return convert_subtitles(file, known, stream, CueFormat::webvtt, rate);
     case ProbeTask::key_frames: return key_frames_text(file);
     case ProbeTask::srt: return convert_subtitles(file, known, stream, CueFormat::srt, rate);

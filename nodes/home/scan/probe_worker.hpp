@@ -44,6 +44,8 @@ enum class ProbeTask : std::uint8_t {
   lyrics = 7,      ///< UTF-8, of a song's tags, or of a text file if the extension is empty.
   prove = 8,       ///< As `describe`, but a photo is read whole, for its proof.
   preview = 9,     ///< As `jpeg`, but only of the preview inside a HEIF file.
+  /// As `jpeg`, but a RAW file that cannot be decoded gives the largest JPEG inside it.
+  jpeg_or_stand_in = 10,
 };
 
 /// One child. Used by one thread. The child is started by the first `send` and after every death.

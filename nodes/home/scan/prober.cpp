@@ -151,11 +151,11 @@ Bytes read_lyrics(const ByteSource& file, const MediaType* type) {
   return {lyrics.begin(), lyrics.end()};
 }
 
-Bytes make_jpeg(const ByteSource& file, const MediaType& type, PictureSize box) {
+Bytes make_jpeg(const ByteSource& file, const MediaType& type, PictureSize box, StandIn stand_in) {
   for (auto* side : {&box.width, &box.height}) {
     *side = *side == 0 ? jpeg_side_max : std::min(*side, jpeg_side_max);
   }
-  auto jpeg = may_be_picture(file, type) ? picture_jpeg(file, type, box) : Bytes{};
+  auto jpeg = may_be_picture(file, type) ? picture_jpeg(file, type, box, stand_in) : Bytes{};
   if (!jpeg.empty()) {
     return jpeg;
   }

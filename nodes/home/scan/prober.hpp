@@ -20,8 +20,11 @@ namespace hearth::home {
 [[nodiscard]] Bytes embedded_art(const ByteSource& file, const MediaType& type);
 /// See `ProbeTask::lyrics`.
 [[nodiscard]] Bytes read_lyrics(const ByteSource& file, const MediaType* type);
+/// Whether a RAW file that cannot be decoded is shown by the largest JPEG inside it.
+enum class StandIn : std::uint8_t { refused, allowed };
 /// See `ProbeTask::jpeg`.
-[[nodiscard]] Bytes make_jpeg(const ByteSource& file, const MediaType& type, PictureSize box);
+[[nodiscard]] Bytes make_jpeg(const ByteSource& file, const MediaType& type, PictureSize box,
+                              StandIn stand_in = StandIn::refused);
 
 /// What one library found in an audio file or a film.
 struct ProbeFindings {
@@ -47,6 +50,7 @@ enum class ArtNeed : std::uint8_t { type, whole };
 [[nodiscard]] ProbeAnswer probe_picture(const ByteSource& file, const MediaType& type);
 /// A hash of the picture data and the orientation. Zero unless it is a JPEG, PNG or WebP file.
 [[nodiscard]] std::uint32_t picture_proof(const ByteSource& file, const MediaType& type);
-[[nodiscard]] Bytes picture_jpeg(const ByteSource& file, const MediaType& type, PictureSize box);
+[[nodiscard]] Bytes picture_jpeg(const ByteSource& file, const MediaType& type, PictureSize box,
+                                 StandIn stand_in = StandIn::refused);
 
 }  // namespace hearth::home

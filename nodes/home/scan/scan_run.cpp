@@ -310,6 +310,9 @@ void ScanRun::finish_probe(ProbeLane::Task task, ProbeAnswer answer) {
                          (task.file.type->prober == Prober::tags && !probed.subtitle_paths.empty());
     details.is_audiobook =
         details.is_audiobook || is_audiobook_path(join_path(probed.file.folder, probed.file.path));
+    if (details.is_audiobook) {
+      name_book_series(details.tags);
+    }
   }
   probed.keywords = std::move(answer.keywords);
   probed.playlist = storable_playlist(std::move(answer.playlist));

@@ -25,6 +25,7 @@ namespace {
 using Films = std::map<std::string, FilmSidecars>;
 
 constexpr std::size_t external_subtitles_max = subtitles_max * 3 / 4;
+constexpr std::size_t vobsubs_max = (subtitles_max - external_subtitles_max) / 2;
 constexpr auto cover_extensions =
     std::to_array<std::string_view>({"jpg", "jpeg", "png", "webp", "gif"});
 /// Best first. A picture with the name of its folder comes last.
@@ -106,6 +107,31 @@ std::vector<FilmSidecars*> films_named(const std::string& key, Films& films) {
   return found;
 }
 
+/// The IDX file that makes `name` a VobSub, which holds pictures and not text. Otherwise empty.
+std::string index_of_vobsub(const std::string& name, const FolderListing& listing) {
+  for (const auto* extension : {".idx", ".IDX"}) {
+    if (auto index = std::string(stem_of(name)) + extension;
+        ascii_lower(name).ends_with(".sub") && std::ranges::binary_search(listing.files, index)) {
+      return index;
+    }
+  }
+  return {};
+}
+
+/// `index` is the path of its IDX file, or empty for a text.
+void add_subtitle(const std::string& path, const std::string& index, Subtitle label,
+                  FilmSidecars& film) {
+  auto& paths = film.subtitle_paths;
+  if (index.empty() && film.subtitles.size() < external_subtitles_max) {
+    paths.push_back(path);
+    film.subtitles.push_back(std::move(label));
+  } else if (!index.empty() && film.vobsubs.size() < vobsubs_max) {
+    paths.insert(paths.begin() + 2 * std::ssize(film.vobsubs), {index, path});
+    label.file = static_cast<std::uint8_t>(film.vobsubs.size() + 1);
+    film.vobsubs.push_back(std::move(label));
+  }
+}
+
 /// Gives each subtitle to the films with the longest name that it begins with, else to `fallback`.
 void add_subtitles(const std::string& folder, const FolderListing& listing, const SidecarDisk& disk,
                    Films& films, const std::vector<FilmSidecars*>& fallback) {
@@ -114,11 +140,7 @@ void add_subtitles(const std::string& folder, const FolderListing& listing, cons
       continue;
     }
     const std::string stem(stem_of(name));
-    if (ascii_lower(name).ends_with(".sub") &&
-        (std::ranges::binary_search(listing.files, stem + ".idx") ||
-         std::ranges::binary_search(listing.files, stem + ".IDX"))) {
-      continue;  // VobSub holds pictures, not text.
-    }
+    const auto index = index_of_vobsub(name, listing);
     auto key = film_key(name);
     while (!key.empty() && films_named(key, films).empty()) {
       const auto cut = key.find_last_of("._-([");
@@ -126,10 +148,9 @@ void add_subtitles(const std::string& folder, const FolderListing& listing, cons
       key.erase(key.find_last_not_of(' ') + 1);
     }
     for (auto* film : key.empty() ? fallback : films_named(key, films)) {
-      if (film->subtitles.size() < external_subtitles_max &&
-          disk.is_usable(join_path(folder, name))) {
-        film->subtitle_paths.push_back(join_path(folder, name));
-        film->subtitles.push_back(track_labelled(stem.substr(key.size())));
+      if (disk.is_usable(join_path(folder, name))) {
+        add_subtitle(join_path(folder, name), index.empty() ? "" : join_path(folder, index),
+                     track_labelled(stem.substr(key.size())), *film);
       }
     }
   }

@@ -25,8 +25,9 @@ struct SidecarDisk {
 
 struct FilmSidecars {
   std::string poster;
-  std::vector<std::string> subtitle_paths;  ///< Of a song: its lyrics file.
+  std::vector<std::string> subtitle_paths;  ///< As in `CatalogueEntry`. Of a song: its lyrics file.
   std::vector<Subtitle> subtitles;
+  std::vector<Subtitle> vobsubs;  ///< What the name of each says about its tracks.
 };
 
 /// The path of the best cover in `folder` or in its artwork folder. Empty: there is none.

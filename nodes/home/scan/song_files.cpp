@@ -41,4 +41,13 @@ std::string LyricsFiles::of(std::string_view song_name) const {
   return {};
 }
 
+void name_book_series(TextTags& tags) {
+  for (const auto& [name, stand_in] :
+       {std::pair{"series", "movement"}, {"seriespart", "movementnumber"}}) {
+    if (const auto found = tags.find(stand_in); found != tags.end()) {
+      tags.emplace(name, found->second);
+    }
+  }
+}
+
 }  // namespace hearth::home

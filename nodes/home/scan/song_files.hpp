@@ -28,4 +28,7 @@ class LyricsFiles {
   std::map<std::string, std::string> names_;  ///< By the name in lower case.
 };
 
+/// Takes an audiobook's series from its movement, if no tag names one. Apple's Books shows that.
+void name_book_series(TextTags& tags);
+
 }  // namespace hearth::home

@@ -4,12 +4,12 @@
 #include "nodes/common/sandbox/work_timer.hpp"
 #include "nodes/home/scan/decode/ascii.hpp"
 #include "nodes/home/scan/decode/av_input.hpp"
-#include "nodes/home/scan/decode/capture_time.hpp"
 #include "nodes/home/scan/decode/description_text.hpp"
 #include "nodes/home/scan/decode/film_rates.hpp"
 #include "nodes/home/scan/decode/film_survey.hpp"
 #include "nodes/home/scan/decode/film_tracks.hpp"
 #include "nodes/home/scan/decode/key_frame_index.hpp"
+#include "nodes/home/scan/decode/recording_time.hpp"
 #include "nodes/home/scan/prober.hpp"
 
 #include <algorithm>
@@ -29,11 +29,6 @@ namespace {
 
 std::uint32_t known(int value) {
   return static_cast<std::uint32_t>(std::max(0, value));
-}
-
-std::string tag_of(const AVDictionary* tags, const char* key) {
-  const auto* entry = av_dict_get(tags, key, nullptr, 0);
-  return entry != nullptr ? entry->value : "";
 }
 
 MediaTags tags_in(const AVDictionary* dictionary, bool with_title) {
@@ -196,17 +191,6 @@ void describe_timeline(const ByteSource& file, AvInput& input, ProbeAnswer& answ
   picture.has_closed_gops = picture.key_frame_gap_ms != 0 && has_closed_gops(input);
 }
 
-/// Phones state the local time in a tag of their own, which also survives an export.
-void take_recording_time(const AVDictionary* tags, ProbeAnswer& answer) {
-  offer_capture_time(tag_of(tags, "com.apple.quicktime.creationdate"), answer);
-  if (const auto date = tag_of(tags, "date"); date.find(':') != std::string::npos) {
-    offer_capture_time(date, answer);
-  }
-  for (const auto* key : {"date_recorded", "creation_time", "date"}) {
-    offer_capture_time(tag_of(tags, key), answer);
-  }
-}
-
 }  // namespace
 
 MediaTags probe_header_tags(const ByteSource& file) {
@@ -242,14 +226,14 @@ ProbeFindings probe_streams(const ByteSource& file) {
   }
   if (video != nullptr) {
     describe_video(*video, answer);
-    take_recording_time(context->metadata, answer);
     take_film_tags([context](const char* key) { return tag_of(context->metadata, key); }, answer);
-    const auto* key_frame = first_h264_key_frame(input, *video);
+    const auto* key_frame = first_key_frame(input, *video);
+    take_recording_time(file, input, key_frame, answer);
     answer.details.picture = picture_traits_of(input, *video, key_frame);
     if (has_camera_log(input, key_frame)) {
       answer.details.tags["gps"] = "yes";
     }
-    describe_tracks(input, answer.details);
+    describe_tracks(file, input, key_frame, answer.details);
   }
   // Only Ogg keeps a film's title in a stream. Elsewhere a stream's title names the track.
   for (const auto* stream : std::array<const AVStream*, 2>{video, audio}) {

@@ -17,6 +17,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <optional>
 #include <thread>
 #include <utility>
@@ -67,7 +68,7 @@ std::string film_input(const home::Item& item, bool is_decoded, unsigned threads
                      starts_at_zero_anyway(item) ? " -seek_timestamp 1" : "",
                      is_decoded ? "" : " -skip_loop_filter:v all -skip_idct:v all",
                      picture.parts.empty() && item.parts.empty()
-                         ? input_options(threads, seek_ms)
+                         ? film_input_options(item, threads, seek_ms)
                          : joined_input_options(item, threads, seek_ms));
 }
 
@@ -258,20 +259,20 @@ InputStarts input_starts(const home::Item& item, const Rendition& rendition,
 }
 
 /// A sound file begins with the film, so it takes the film's offset and its seek.
-std::string sound_file_inputs(const home::Item& item, const Rendition& rendition,
-                              const Encoding& encoding) {
+std::vector<std::string> sound_file_inputs(const home::Item& item, const Rendition& rendition,
+                                           const Encoding& encoding) {
   const bool is_copied_stream = encoding.copies_video && !media::is_hls(rendition.format);
   const auto seek_ms = minus_or_zero(rendition.start_ms, is_copied_stream ? 0 : sound_lead_ms);
   const bool is_needed =
       rendition.has_other_languages || media::sound_of(item, rendition.sound).file != 0;
-  std::string options;
+  std::vector<std::string> inputs;
   for (const auto& sound : item.details.sounds) {
     if (is_needed && sound.file != 0) {
-      options += fmt::format(" -itsoffset {}ms -noaccurate_seek{}", timeline_start_ms,
-                             input_options(1, seek_ms, sound.file));
+      inputs.push_back(fmt::format(" -itsoffset {}ms -noaccurate_seek{}", timeline_start_ms,
+                                   input_options(1, seek_ms, sound.file)));
     }
   }
-  return options;
+  return inputs;
 }
 
 std::string track_options(const home::Item& item, const Rendition& rendition,
@@ -286,11 +287,19 @@ std::string track_options(const home::Item& item, const Rendition& rendition,
   if (starts.sound_ms) {
     options += film_input(item, false, 1, *starts.sound_ms);
   }
-  options += sound_file_inputs(item, rendition, encoding);
+  int subtitle_input = sound_input;
+  const auto sound_files = sound_file_inputs(item, rendition, encoding);
+  options += fmt::format("{}", fmt::join(sound_files, ""));
+  if (const auto track = rendition.burnt_subtitle;
+      track && item.details.picture_subtitles.at(*track).file != 0) {
+    subtitle_input += static_cast<int>(sound_files.size()) + 1;
+    options += fmt::format(" -itsoffset {}ms{}", timeline_start_ms,
+                           vobsub_input_options(item, starts.sound_ms.value_or(0)));
+  }
   if (encoding.copies_video) {
     options += picture_copy_options(item, rendition);
   } else if (encoding.has_video) {
-    options += picture_filter_options(item, rendition, encoding, sound_input, is_economical) +
+    options += picture_filter_options(item, rendition, encoding, subtitle_input, is_economical) +
                picture_encoder_options(rendition, encoding, cuts_ms, is_economical) +
                (home::is_withheld(item) ? " -a53cc 0" : "");  // Captions may state the position.
   }

@@ -29,6 +29,16 @@ bool names_streams_by_id(const home::Item& item) {
   return item.details.container == "mpeg" && !item.details.picture.parts.empty();
 }
 
+std::size_t sound_files_of(const home::Item& item) {
+  return static_cast<std::size_t>(std::ranges::count_if(
+      item.details.sounds, [](const auto& sound) { return sound.file != 0; }));
+}
+
+/// The prefix that makes a name stand for a range of its file. An `end` of zero is the file's.
+std::string stretch_prefix(std::uint64_t first, std::uint64_t end) {
+  return fmt::format("subfile,,start,{},end,{},,:", first, end);
+}
+
 std::string seek_option(std::uint64_t seek_ms) {
   return seek_ms == 0 ? "" : fmt::format("-ss {}ms", seek_ms);
 }
@@ -41,6 +51,34 @@ std::string input_options(unsigned threads, std::uint64_t seek_ms, std::size_t f
       threads, demuxers, seek_option(seek_ms), input_name(file));
 }
 
+std::string film_input_options(const home::Item& item, unsigned threads, std::uint64_t seek_ms) {
+  // FFmpeg is given the file in pieces, with the true depth in place of each wrong one.
+  std::string pieces;
+  std::uint64_t first = 0;
+  for (const auto& sound : item.details.sounds) {
+    if (const auto at = sound.wrong_depth_at; at > first) {
+      const auto true_at = at + home::true_depth_distance;
+      pieces += fmt::format("{1}{0}|{2}{0}|", input_name(0), stretch_prefix(first, at),
+                            stretch_prefix(true_at, true_at + 1));
+      first = at + 1;
+    }
+  }
+  return pieces.empty()
+             ? input_options(threads, seek_ms)
+             : fmt::format(
+                   " -threads {} -protocol_whitelist file,subfile,concat -format_whitelist mov"
+                   " -fflags +genpts {} -i concat:{}{}{}",
+                   threads, seek_option(seek_ms), pieces, stretch_prefix(first, 0), input_name(0));
+}
+
+std::string vobsub_input_options(const home::Item& film, std::uint64_t seek_ms) {
+  const auto index = sound_files_of(film) + std::max<std::size_t>(film.parts.size(), 1);
+  return fmt::format(
+      " -protocol_whitelist file -format_whitelist vobsub,mpeg -seek_timestamp 1 {} -f vobsub"
+      " -sub_name {} -i {}",
+      seek_option(seek_ms), input_name(index + 1), input_name(index));
+}
+
 std::string joined_input_options(const home::Item& recording, unsigned threads,
                                  std::uint64_t seek_ms) {
   // The script is one argument, so tabs separate its words.
@@ -51,11 +89,14 @@ std::string joined_input_options(const home::Item& recording, unsigned threads,
     };
     declare(program_stream_picture_id);
     std::ranges::for_each(recording.details.sounds, declare, &home::SoundTrack::stream);
-    std::ranges::for_each(recording.details.picture_subtitles, declare, &home::Subtitle::stream);
+    for (const auto& track : recording.details.picture_subtitles) {
+      if (track.file == 0) {
+        declare(track.stream);
+      }
+    }
   }
   // The later parts of a film follow its sound files. Each file's first stretch begins at zero.
-  const auto sound_files = static_cast<std::size_t>(std::ranges::count_if(
-      recording.details.sounds, [](const auto& sound) { return sound.file != 0; }));
+  const auto sound_files = sound_files_of(recording);
   auto parts = recording.details.picture.parts;
   for (const auto& part : parts.empty() ? recording.parts : std::vector<home::FilmPart>()) {
     parts.push_back({0, static_cast<std::uint32_t>(part.duration_ms)});
@@ -65,7 +106,7 @@ std::string joined_input_options(const home::Item& recording, unsigned threads,
       file = std::max(file, sound_files) + 1;
     }
     const auto end = index + 1 < parts.size() ? parts[index + 1].first_byte : 0;
-    const auto stretch = fmt::format("subfile,,start,{},end,{},,:", parts[index].first_byte, end);
+    const auto stretch = stretch_prefix(parts[index].first_byte, end);
     script += fmt::format("file\t{}{}\nduration\t{}ms\n", is_mpeg_stream(recording) ? stretch : "",
                           input_name(file), parts[index].duration_ms);
   }

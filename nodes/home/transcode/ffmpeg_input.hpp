@@ -15,6 +15,13 @@ namespace hearth::transcode {
 [[nodiscard]] std::string input_options(unsigned threads, std::uint64_t seek_ms,
                                         std::size_t file = 0);
 
+/// Likewise for the film `item` itself, whose header is corrected where it misstates a sound.
+[[nodiscard]] std::string film_input_options(const home::Item& item, unsigned threads,
+                                             std::uint64_t seek_ms);
+
+/// Opens the VobSub that follows all other files of `film`.
+[[nodiscard]] std::string vobsub_input_options(const home::Item& film, std::uint64_t seek_ms);
+
 /// Likewise for a recording whose timestamps jump. Its parts follow each other without a gap.
 [[nodiscard]] std::string joined_input_options(const home::Item& recording, unsigned threads,
                                                std::uint64_t seek_ms);

@@ -36,9 +36,11 @@ std::string music_encoder(RenditionFormat format, const media::Encoding& encodin
 /// A film's sound is in all its parts, unless it has a file of its own.
 std::string music_input(const home::Item& item, const home::Rendition& rendition,
                         std::uint64_t seek_ms) {
-  return item.parts.empty() || media::sound_of(item, rendition.sound).file != 0
-             ? input_options(1, seek_ms)
-             : joined_input_options(item, 1, seek_ms);
+  if (media::sound_of(item, rendition.sound).file != 0) {
+    return input_options(1, seek_ms);
+  }
+  return item.parts.empty() ? film_input_options(item, 1, seek_ms)
+                            : joined_input_options(item, 1, seek_ms);
 }
 
 std::string copy_options(const home::Item& item, const home::Rendition& rendition) {

@@ -22,27 +22,28 @@ std::string scale_filter(const media::Encoding& encoding) {
 }
 
 /// It follows the scaling, because it works on floating-point pixels and is the dearest filter.
-std::string tone_map_filters(home::Transfer transfer) {
+std::string tone_map_filters(const home::PictureTraits& picture) {
   return fmt::format(
-      ",zscale=tin={}:pin=bt2020:min=bt2020nc:t=linear:npl={},format=gbrpf32le"
+      ",zscale=tin={}:pin=bt2020:min={}:p=bt2020:t=linear:npl={},format=gbrpf32le"
       ",zscale=p=bt709,tonemap=mobius:param={}:peak={}:desat=0"
       ",zscale=t=bt709:m=bt709:r=tv,format=yuv420p,sidedata=mode=delete",
-      transfer == home::Transfer::pq ? "smpte2084" : "arib-std-b67", home::tone_white_nits,
-      home::tone_knee, home::tone_peak);
+      picture.transfer == home::Transfer::pq ? "smpte2084" : "arib-std-b67",
+      picture.states_only_transfer ? "470bg" : "bt2020nc", home::tone_white_nits, home::tone_knee,
+      home::tone_peak);
 }
 
 /// An economical HDR picture above 720p is tone-mapped at two thirds of its size, and enlarged
 /// again.
-std::string size_and_colour_filters(home::Transfer transfer, const media::Encoding& encoding,
-                                    bool is_economical) {
-  if (transfer == home::Transfer::sdr) {
+std::string size_and_colour_filters(const home::PictureTraits& picture,
+                                    const media::Encoding& encoding, bool is_economical) {
+  if (picture.transfer == home::Transfer::sdr) {
     return scale_filter(encoding);
   }
   if (!is_economical || encoding.width * encoding.height <= 1280 * 720) {
-    return scale_filter(encoding) + tone_map_filters(transfer);
+    return scale_filter(encoding) + tone_map_filters(picture);
   }
   return fmt::format("scale={}:{}:flags=area{},scale={}:{}:flags=fast_bilinear,setsar=1",
-                     encoding.width / 3 * 2, encoding.height / 3 * 2, tone_map_filters(transfer),
+                     encoding.width / 3 * 2, encoding.height / 3 * 2, tone_map_filters(picture),
                      encoding.width, encoding.height);
 }
 
@@ -125,6 +126,7 @@ std::string canvas_rate_filter(double start_s) {
 /// fitted into the picture. It has square pixels, unless it is the film's own frame or a TV's.
 std::string subtitle_filters(const home::Item& film, const media::Encoding& encoding, int input,
                              std::uint32_t track, double start_s) {
+  const auto& lines = film.details.picture_subtitles.at(track);
   const auto shape = fmt::format(
       "if(eq(iw,{0})*eq(ih,{1}),{2}/{3},"
       "if(between(iw,704,720)*(eq(ih,480)+eq(ih,576)),if(gt({2},1.5*{3}),16/9,4/3),iw/ih))",
@@ -132,7 +134,8 @@ std::string subtitle_filters(const home::Item& film, const media::Encoding& enco
   return fmt::format(
       "[film];[{0}:{1}]{5},scale=w='min({2},{3}*{4})':h='min({3},{2}/{4})'[lines]"
       ";[film][lines]overlay=x=(W-w)/2:y=(H-h)/2:eof_action=pass",
-      input, stream_specifier(film, film.details.picture_subtitles.at(track).stream),
+      input,
+      lines.file == 0 ? stream_specifier(film, lines.stream) : fmt::format("i:{}", lines.stream),
       encoding.width, encoding.height, shape, canvas_rate_filter(start_s));
 }
 
@@ -146,10 +149,10 @@ std::string picture_filter_options(const home::Item& film, const home::Rendition
   const bool is_hdr = picture.transfer != home::Transfer::sdr;
   // The capital V leaves out cover pictures. FFmpeg turns the picture before these filters.
   // Frames are repeated after the dear filters, where a repetition costs no time and no memory.
-  auto graph = fmt::format("[0:V:0]{}{}{},{},format=yuv420p{}", start_filters(start_s),
-                           rate_filter(encoding), deinterlace_filters(encoding, start_s),
-                           size_and_colour_filters(picture.transfer, encoding, is_economical),
-                           repeat_filters(film));
+  auto graph =
+      fmt::format("[0:V:0]{}{}{},{},format=yuv420p{}", start_filters(start_s),
+                  rate_filter(encoding), deinterlace_filters(encoding, start_s),
+                  size_and_colour_filters(picture, encoding, is_economical), repeat_filters(film));
   if (rendition.burnt_subtitle) {
     graph += subtitle_filters(film, encoding, subtitle_input, *rendition.burnt_subtitle, start_s);
   }

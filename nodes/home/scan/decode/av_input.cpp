@@ -103,13 +103,19 @@ AVPacket* AvInput::next_packet(const AVStream& stream) {
   return packet_.get();
 }
 
-AvPtr<AVCodecContext> open_decoder(AVCodecID codec, const AVStream* stream) {
+AvPtr<AVCodecContext> open_decoder(AVCodecID codec, const AVStream* stream,
+                                   std::string_view setup) {
   av_log_set_level(AV_LOG_QUIET);
   AvPtr<AVCodecContext> decoder(avcodec_alloc_context3(avcodec_find_decoder(codec)));
   if (stream != nullptr) {
     avcodec_parameters_to_context(decoder.get(), stream->codecpar);
     decoder->codec_id = codec;
     decoder->pkt_timebase = stream->time_base;
+  } else if (!setup.empty()) {
+    decoder->extradata =
+        static_cast<std::uint8_t*>(av_mallocz(setup.size() + AV_INPUT_BUFFER_PADDING_SIZE));
+    decoder->extradata_size = static_cast<int>(setup.size());
+    std::ranges::copy(setup, decoder->extradata);
   }
   decoder->thread_count = 1;
   decoder->max_pixels = decoded_pixels_max;
@@ -118,6 +124,22 @@ AvPtr<AVCodecContext> open_decoder(AVCodecID codec, const AVStream* stream) {
     decoder.reset();
   }
   return decoder;
+}
+
+std::string_view bytes_of(const AVPacket* packet) {
+  return packet == nullptr ? std::string_view()
+                           : std::string_view(reinterpret_cast<const char*>(packet->data),
+                                              static_cast<std::size_t>(packet->size));
+}
+
+std::string fourcc_of(const AVStream& stream) {
+  std::array<char, AV_FOURCC_MAX_STRING_SIZE> tag{};
+  return av_fourcc_make_string(tag.data(), stream.codecpar->codec_tag);
+}
+
+std::string tag_of(const AVDictionary* tags, const char* key) {
+  const auto* entry = av_dict_get(tags, key, nullptr, 0);
+  return entry != nullptr ? entry->value : "";
 }
 
 namespace {
@@ -140,9 +162,7 @@ bool needs_dolby_vision(const AVStream& video) {
   const auto* record = side_data_of<AVDOVIDecoderConfigurationRecord>(video, AV_PKT_DATA_DOVI_CONF);
   if (record == nullptr) {
     // These sample entries are reserved for pictures without a compatible base layer.
-    std::array<char, AV_FOURCC_MAX_STRING_SIZE> tag{};
-    return is_one_of(av_fourcc_make_string(tag.data(), video.codecpar->codec_tag),
-                     "dvh1 dvhe dva1 dvav dav1");
+    return is_one_of(fourcc_of(video), "dvh1 dvhe dva1 dvav dav1");
   }
   // Profiles 4 and 7 always have such a layer, and early records do not say so.
   const auto profile = record->dv_profile;

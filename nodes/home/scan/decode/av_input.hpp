@@ -5,10 +5,13 @@
 
 #include <cstdint>
 #include <memory>
+#include <string>
+#include <string_view>
 
 extern "C" {
 #include <libavcodec/avcodec.h>
 #include <libavformat/avformat.h>
+#include <libswscale/swscale.h>
 }
 
 namespace hearth::home {
@@ -19,6 +22,7 @@ struct AvFree {
   void operator()(AVCodecContext* context) const { avcodec_free_context(&context); }
   void operator()(AVPacket* packet) const { av_packet_free(&packet); }
   void operator()(AVFrame* frame) const { av_frame_free(&frame); }
+  void operator()(SwsContext* scaler) const { sws_freeContext(scaler); }
 };
 
 template <class Object>
@@ -60,8 +64,16 @@ class AvInput final {
   AvPtr<AVPacket> packet_{av_packet_alloc()};
 };
 
-/// A decoder with one thread and a limit on pixels, or null. `stream` may be null.
-[[nodiscard]] AvPtr<AVCodecContext> open_decoder(AVCodecID codec, const AVStream* stream);
+/// A decoder with one thread and a limit on pixels, or null. If `stream` is null, `setup` may have
+/// the codec's parameter sets.
+[[nodiscard]] AvPtr<AVCodecContext> open_decoder(AVCodecID codec, const AVStream* stream,
+                                                 std::string_view setup = {});
+/// Empty for null.
+[[nodiscard]] std::string_view bytes_of(const AVPacket* packet);
+/// The type of the stream's sample entry in an MP4 file, such as "hvc1".
+[[nodiscard]] std::string fourcc_of(const AVStream& stream);
+/// Empty if there is no such tag.
+[[nodiscard]] std::string tag_of(const AVDictionary* tags, const char* key);
 /// Rounded down, and far from overflowing whatever the file states.
 [[nodiscard]] std::int64_t bounded_time_ms(std::int64_t time, AVRational base);
 /// The display matrix of a video stream as an EXIF orientation.

@@ -2,16 +2,17 @@
 
 #include "nodes/common/sandbox/work_timer.hpp"
 #include "nodes/home/scan/decode/ascii.hpp"
-#include "nodes/home/scan/decode/av_input.hpp"
+#include "nodes/home/scan/decode/jxl_file.hpp"
 #include "nodes/home/scan/decode/tone_map.hpp"
 
 #include <algorithm>
 #include <chrono>
 #include <cmath>
+#include <optional>
 #include <utility>
 
 extern "C" {
-#include <libswscale/swscale.h>
+#include <libavutil/pixdesc.h>
 }
 
 namespace hearth::home {
@@ -41,34 +42,31 @@ AvPtr<AVCodecContext> still_decoder(std::string_view extension) {
   return nullptr;
 }
 
-bool send_still(AVCodecContext& decoder, std::string bytes) {
-  const AvPtr<AVPacket> packet(av_packet_alloc());
-  packet->data = reinterpret_cast<std::uint8_t*>(bytes.data());
-  packet->size = static_cast<int>(bytes.size());
-  return avcodec_send_packet(&decoder, packet.get()) >= 0;  // It copies and pads the data.
+/// Nothing if the frame's values need no change, or if its ICC profile will do that.
+std::optional<ToneMap> tone_map_for(const AVFrame& frame, bool has_profile) {
+  const auto transfer = transfer_of(frame.color_trc);
+  auto primaries = Primaries::bt709;
+  if (frame.color_primaries == AVCOL_PRI_SMPTE432) {
+    primaries = Primaries::display_p3;
+  } else if (frame.color_primaries == AVCOL_PRI_BT2020 ||
+             (transfer != Transfer::sdr && frame.color_primaries != AVCOL_PRI_BT709)) {
+    primaries = Primaries::bt2020;
+  }
+  if (transfer == Transfer::sdr && (has_profile || primaries == Primaries::bt709)) {
+    return std::nullopt;
+  }
+  return ToneMap(transfer, primaries);
 }
 
-/// Scales to square pixels within `box`.
-Pixels to_rgba(const AVFrame& frame, AVRational pixel_aspect, PictureSize box) {
-  if (frame.width <= 0 || frame.height <= 0) {
-    return {};
-  }
-  const double wide =
-      frame.width * (pixel_aspect.num > 0 && pixel_aspect.den > 0 ? av_q2d(pixel_aspect) : 1);
-  const double high = frame.height;
-  const auto scale = std::min({1.0, box.width / wide, box.height / high});
-  const auto width = std::max(1, static_cast<int>(std::lround(wide * scale)));
-  const auto height = std::max(1, static_cast<int>(std::lround(high * scale)));
-  const auto transfer = transfer_of(frame.color_trc);
-  const auto format = transfer == Transfer::sdr ? AV_PIX_FMT_RGBA : AV_PIX_FMT_RGBA64LE;
-  const std::unique_ptr<SwsContext, decltype(&sws_freeContext)> scaler(
-      sws_getContext(frame.width, frame.height, static_cast<AVPixelFormat>(frame.format), width,
-                     height, format, SWS_BICUBIC | SWS_ACCURATE_RND | SWS_FULL_CHR_H_INT, nullptr,
-                     nullptr, nullptr),
-      &sws_freeContext);
-  const AvPtr<AVFrame> rgba(av_frame_alloc());
+/// Null after an error.
+AvPtr<AVFrame> scaled_to_rgb(const AVFrame& frame, PictureSize size, AVPixelFormat format) {
+  const AvPtr<SwsContext> scaler(sws_getContext(
+      frame.width, frame.height, static_cast<AVPixelFormat>(frame.format),
+      static_cast<int>(size.width), static_cast<int>(size.height), format,
+      SWS_BICUBIC | SWS_ACCURATE_RND | SWS_FULL_CHR_H_INT, nullptr, nullptr, nullptr));
+  AvPtr<AVFrame> rgb(av_frame_alloc());
   if (!scaler) {
-    return {};
+    return nullptr;
   }
   constexpr int unchanged = 1 << 16;
   const auto* matrix = sws_getCoefficients(frame.colorspace);
@@ -76,29 +74,18 @@ Pixels to_rgba(const AVFrame& frame, AVRational pixel_aspect, PictureSize box) {
     sws_setColorspaceDetails(scaler.get(), matrix, frame.color_range == AVCOL_RANGE_JPEG ? 1 : 0,
                              matrix, 1, 0, unchanged, unchanged);
   }
-  if (sws_scale_frame(scaler.get(), rgba.get(), &frame) < 0) {
-    return {};
-  }
-  Pixels pixels{{static_cast<std::uint32_t>(width), static_cast<std::uint32_t>(height)}};
-  for (std::ptrdiff_t y = 0; y < height; ++y) {
-    const auto* row = rgba->data[0] + y * rgba->linesize[0];
-    if (transfer == Transfer::sdr) {
-      pixels.data.insert(pixels.data.end(), row, row + std::ptrdiff_t{4} * width);
-    } else {
-      append_tone_mapped({row, std::size_t{8} * pixels.size.width}, transfer, pixels.data);
-    }
-  }
-  return pixels;
+  return sws_scale_frame(scaler.get(), rgb.get(), &frame) >= 0 ? std::move(rgb) : nullptr;
 }
 
 /// Higher for more contrast. Of two blank frames, the one that is not black is higher.
 double interest_of(const AVFrame& frame) {
-  const auto rgba = to_rgba(frame, {1, 1}, {32, 32}).data;
+  const auto small = to_pixels(frame, {1, 1}, {32, 32});
+  const auto& rgb = small.data;
   double count = 0;
   double sum = 0;
   double squares = 0;
-  for (std::size_t i = 0; i < rgba.size(); i += 4) {
-    const auto grey = (rgba[i] + rgba[i + 1] + rgba[i + 2]) / 3.0;
+  for (std::size_t i = 0; i < rgb.size(); i += static_cast<std::size_t>(small.bands)) {
+    const auto grey = (rgb[i] + rgb[i + 1] + rgb[i + 2]) / 3.0;
     count += 1;
     sum += grey;
     squares += grey * grey;
@@ -174,16 +161,62 @@ class FramePicker {
 
 }  // namespace
 
+bool send_still(AVCodecContext& decoder, std::string bytes) {
+  const AvPtr<AVPacket> packet(av_packet_alloc());
+  packet->data = reinterpret_cast<std::uint8_t*>(bytes.data());
+  packet->size = static_cast<int>(bytes.size());
+  return avcodec_send_packet(&decoder, packet.get()) >= 0;  // It copies and pads the data.
+}
+
+Pixels to_pixels(const AVFrame& frame, AVRational pixel_aspect, PictureSize box) {
+  const auto* stored = av_pix_fmt_desc_get(static_cast<AVPixelFormat>(frame.format));
+  if (frame.width <= 0 || frame.height <= 0 || stored == nullptr) {
+    return {};
+  }
+  const double wide =
+      frame.width * (pixel_aspect.num > 0 && pixel_aspect.den > 0 ? av_q2d(pixel_aspect) : 1);
+  const double high = frame.height;
+  const auto shrunk = [scale = std::min({1.0, box.width / wide, box.height / high})](double side) {
+    return static_cast<std::uint32_t>(std::max(1L, std::lround(side * scale)));
+  };
+  const bool has_alpha = (stored->flags & AV_PIX_FMT_FLAG_ALPHA) != 0;
+  Pixels pixels{{shrunk(wide), shrunk(high)}, has_alpha ? 4 : 3};
+  if (const auto* profile = av_frame_get_side_data(&frame, AV_FRAME_DATA_ICC_PROFILE)) {
+    pixels.profile.assign(profile->data, profile->data + profile->size);
+  }
+  const auto tone_map = tone_map_for(frame, !pixels.profile.empty());
+  auto format = has_alpha ? AV_PIX_FMT_RGBA : AV_PIX_FMT_RGB24;
+  if (tone_map) {
+    format = has_alpha ? AV_PIX_FMT_RGBA64 : AV_PIX_FMT_RGB48;
+    pixels.profile.clear();
+  }
+  const auto rgb = scaled_to_rgb(frame, pixels.size, format);
+  const auto bands = static_cast<std::size_t>(pixels.bands);
+  const auto row_values = bands * pixels.size.width;
+  pixels.data.reserve(row_values * pixels.size.height);
+  for (std::ptrdiff_t y = 0; rgb && y < rgb->height; ++y) {
+    const auto* row = rgb->data[0] + y * rgb->linesize[0];
+    if (tone_map) {
+      tone_map->append({reinterpret_cast<const std::uint16_t*>(row), row_values}, bands,
+                       pixels.data);
+    } else {
+      pixels.data.insert(pixels.data.end(), row, row + row_values);
+    }
+  }
+  return pixels;
+}
+
 PictureSize still_size(const ByteSource& picture, std::string_view extension) {
-  const auto decoder = still_decoder(extension);
+  auto decoder = still_decoder(extension);
+  if (decoder && decoder->codec_id == AV_CODEC_ID_JPEGXL) {
+    // This decoder ignores `skip_frame`, but knows the size before it runs out of data.
+    send_still(*decoder, jxl_codestream_head(picture));
+    decoder = decoder->width == 0 ? still_decoder(extension) : std::move(decoder);
+  }
   if (!decoder) {
     return {};
   }
   decoder->skip_frame = AVDISCARD_ALL;
-  if (decoder->codec_id == AV_CODEC_ID_JPEGXL) {
-    // This decoder ignores `skip_frame`, but knows the size before it runs out of data.
-    send_still(*decoder, picture.read(0, 4096));
-  }
   if (decoder->width == 0 && !send_still(*decoder, picture.read(0, still_bytes_max))) {
     return {};
   }
@@ -197,7 +230,7 @@ Pixels decode_still(const ByteSource& picture, std::string_view extension, Pictu
       avcodec_receive_frame(decoder.get(), frame.get()) < 0) {
     return {};
   }
-  return to_rgba(*frame, {1, 1}, box);
+  return to_pixels(*frame, {1, 1}, box);
 }
 
 Bytes film_jpeg(const ByteSource& film, PictureSize box) {
@@ -224,7 +257,7 @@ Bytes film_jpeg(const ByteSource& film, PictureSize box) {
   }
   const auto orientation = orientation_of(*video);
   const auto aspect = av_guess_sample_aspect_ratio(input.get(), video, &picker.best());
-  return shrink_to_jpeg(to_rgba(picker.best(), aspect, box.oriented(orientation)), orientation,
+  return shrink_to_jpeg(to_pixels(picker.best(), aspect, box.oriented(orientation)), orientation,
                         box);
 }
 

@@ -94,4 +94,23 @@ Bytes camera_raw_jpeg(const ByteSource& file, PictureSize box) {
                         1, box);
 }
 
+EmbeddedJpeg largest_embedded_jpeg(const ByteSource& file) {
+  constexpr std::size_t searched_bytes_max = 256U << 20U;
+  constexpr int attempts_max = 512;  // A DNG file may keep its sensor's data as many JPEG tiles.
+  constexpr std::string_view start = "\xFF\xD8\xFF";
+  auto bytes = file.read(0, searched_bytes_max);
+  PictureSize largest;
+  auto largest_at = bytes.size();
+  auto at = bytes.find(start);
+  for (int attempts = 0; attempts < attempts_max && at != std::string::npos; ++attempts) {
+    const auto header = read_picture_header(ByteSource(std::string_view(bytes).substr(at)));
+    if (header && header->size.pixels() > largest.pixels()) {
+      largest = header->size;
+      largest_at = at;
+    }
+    at = bytes.find(start, at + 1);
+  }
+  return {largest, std::move(bytes.erase(0, largest_at))};
+}
+
 }  // namespace hearth::home

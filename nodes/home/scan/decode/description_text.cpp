@@ -7,6 +7,7 @@
 #include "nodes/home/scan/decode/photo_metadata.hpp"
 #include "nodes/home/scan/decode/prose_text.hpp"
 #include "nodes/home/scan/decode/tag_forms.hpp"
+#include "nodes/home/scan/decode/vobsub_index.hpp"
 #include "storage/input/bounded_json.hpp"
 
 #include <algorithm>
@@ -419,6 +420,9 @@ ProbeAnswer parse_xmp(std::string_view content) {
 ProbeAnswer parse_description(std::string_view extension, std::string_view content) {
   if (extension == "nfo") {
     return parse_nfo(content);
+  }
+  if (extension == "idx") {
+    return parse_vobsub_index(content);
   }
   return extension == "xmp" ? parse_xmp(content) : parse_takeout_json(content);
 }

@@ -359,8 +359,7 @@ void survey_parts(const ByteSource& file, const AvInput& film,
 
 /// The packet's NAL units have lengths of four bytes, as nearly all files write them.
 bool is_idr_frame(const AVPacket& packet, bool is_hevc) {
-  const std::string_view data(reinterpret_cast<const char*>(packet.data),
-                              static_cast<std::size_t>(packet.size));
+  const auto data = bytes_of(&packet);
   for (std::uint64_t at = 0; at + 4 < data.size(); at += 4 + number_at(data, at, 4)) {
     const auto header = number_at(data, at + 4, 1);
     const auto type = is_hevc ? header >> 1U & 63U : header & 31U;

@@ -1,7 +1,11 @@
 #include "nodes/home/scan/decode/film_tracks.hpp"
 
+#include "actors/library/names/text_tags.hpp"
 #include "messages/base/text.hpp"
 #include "nodes/home/scan/decode/ascii.hpp"
+#include "nodes/home/scan/decode/boxes.hpp"
+#include "nodes/home/scan/decode/camera_clocks.hpp"
+#include "nodes/home/scan/decode/closed_captions.hpp"
 #include "nodes/home/scan/decode/film_rates.hpp"
 
 #include <algorithm>
@@ -11,6 +15,7 @@
 #include <span>
 #include <string>
 #include <string_view>
+#include <utility>
 
 namespace hearth::home {
 
@@ -21,8 +26,8 @@ std::uint32_t at_least_zero(int value) {
 }
 
 std::string track_tag(const AVStream& stream, const char* key) {
-  const auto* entry = av_dict_get(stream.metadata, key, nullptr, 0);
-  return entry == nullptr || std::string_view(entry->value) == "und" ? "" : entry->value;
+  const auto value = tag_of(stream.metadata, key);
+  return value == "und" ? "" : value;
 }
 
 /// Many files have no flags, and say in a track's title what it is.
@@ -34,6 +39,55 @@ bool title_has(const AVStream& stream, std::initializer_list<std::string_view> w
 
 bool has_disposition(const AVStream& stream, int flags) {
   return (stream.disposition & flags) != 0;
+}
+
+/// FFmpeg 5.1 calls the codec of such a stream "none". Its sample entry tells which it is.
+std::string name_of_undecodable(const AVStream& stream) {
+  constexpr auto names = std::to_array<std::pair<std::string_view, std::string_view>>(
+      {{"vvc1 vvi1", "VVC"},
+       {"apv1", "APV"},
+       {"dav1", "Dolby Vision 10"},
+       {"ac-4", "AC-4"},
+       {"iamf", "IAMF"},
+       {"mha1 mha2 mhm1 mhm2", "MPEG-H"},
+       {"apac", "APAC"},
+       {"fpcm ipcm", "PCM"}});
+  for (const auto& [entries, name] : names) {
+    if (is_one_of(fourcc_of(stream), entries)) {
+      return std::string(name);
+    }
+  }
+  const auto codec = stream.codecpar->codec_id;
+  return codec == AV_CODEC_ID_NONE ? "unknown" : avcodec_get_name(codec);
+}
+
+bool is_decodable(const AVStream& stream) {
+  return avcodec_find_decoder(stream.codecpar->codec_id) != nullptr;
+}
+
+/// An `ipcm` entry in MP4 has the depth of its samples twice, and FFmpeg 5.1 believes the one that
+/// later versions leave at 16 bits. Returns false if the track would be noise. Source: ISO/IEC
+/// 23003-5.
+bool mend_pcm_depth(const ByteSource& file, const AVStream& stream, SoundTrack& sound) {
+  constexpr std::uint64_t entries_at = 8;
+  constexpr std::uint64_t stated_depth_at = 19;
+  constexpr std::uint64_t entry_bytes = 28;
+  if (fourcc_of(stream) != "ipcm" || !sound.codec.starts_with("pcm_s16")) {
+    return true;
+  }
+  auto tracks = boxes_in(file, body_at(file, {0, file.size()}, "moov"));
+  std::erase_if(tracks, [](const FileBox& box) { return box.type != "trak"; });
+  const auto track = sound.stream < tracks.size() ? tracks[sound.stream].body : FileRange{};
+  const auto entry =
+      body_at(file, body_at(file, track, "mdia minf stbl stsd").after(entries_at), "ipcm");
+  const auto depth_at = body_at(file, entry.after(entry_bytes), "pcmC").at + box_version_bytes + 1;
+  const auto depth = number_at(file.read(depth_at, 1), 0, 1);
+  if (depth == 16) {
+    return true;
+  }
+  sound.codec.replace(sound.codec.find("16"), 2, std::to_string(depth));
+  sound.wrong_depth_at = entry.at + stated_depth_at;
+  return (depth == 24 || depth == 32) && depth_at == sound.wrong_depth_at + true_depth_distance;
 }
 
 SoundTrack sound_track_of(const AVStream& stream) {
@@ -104,9 +158,9 @@ bool hides_picture_traits(const AVStream& video) {
          (may_be_anamorphic && video.sample_aspect_ratio.num == 0);
 }
 
-const AVPacket* first_h264_key_frame(AvInput& film, const AVStream& video) {
+const AVPacket* first_key_frame(AvInput& film, const AVStream& video) {
   constexpr int frames_max = 60;  // A recording that was cut may begin inside a GOP.
-  if (video.codecpar->codec_id != AV_CODEC_ID_H264) {
+  if (!is_one_of(avcodec_get_name(video.codecpar->codec_id), "h264 mpeg2video dvvideo")) {
     return nullptr;
   }
   const auto* packet = film.next_packet(video);
@@ -119,17 +173,12 @@ const AVPacket* first_h264_key_frame(AvInput& film, const AVStream& video) {
 
 bool has_camera_log(const AvInput& film, const AVPacket* key_frame) {
   for (const auto* stream : std::span(film.get()->streams, film.get()->nb_streams)) {
-    std::array<char, AV_FOURCC_MAX_STRING_SIZE> tag{};
     // The timed metadata of GoPro, Google, DJI, Sony, Canon and Apple.
-    if (is_one_of(av_fourcc_make_string(tag.data(), stream->codecpar->codec_tag),
-                  "gpmd camm djmd rtmd CTMD mebx")) {
+    if (is_one_of(fourcc_of(*stream), "gpmd camm djmd rtmd CTMD mebx")) {
       return true;
     }
   }
-  // AVCHD has an SEI message in every key frame, whose UUID ends with these four bytes.
-  return key_frame != nullptr && std::string_view(reinterpret_cast<const char*>(key_frame->data),
-                                                  at_least_zero(key_frame->size))
-                                     .contains("\x20\x0c\x9a\x66MDPM");
+  return has_avchd_log(bytes_of(key_frame));
 }
 
 PictureTraits picture_traits_of(const AvInput& film, AVStream& video, const AVPacket* key_frame) {
@@ -138,8 +187,7 @@ PictureTraits picture_traits_of(const AvInput& film, AVStream& video, const AVPa
   const auto& codec = *video.codecpar;
   PictureTraits picture{.profile = profile_of(codec), .pixel_width = 1, .pixel_height = 1};
   if (std::string_view(film.get()->iformat->name).starts_with("mov")) {
-    std::array<char, AV_FOURCC_MAX_STRING_SIZE> tag{};
-    picture.tag = av_fourcc_make_string(tag.data(), codec.codec_tag);
+    picture.tag = fourcc_of(video);
   }
   const auto rate = video.avg_frame_rate.num > 0 ? video.avg_frame_rate : video.r_frame_rate;
   if (rate.num > 0 && rate.den > 0 && av_q2d(rate) <= frame_rate_max) {
@@ -152,23 +200,45 @@ PictureTraits picture_traits_of(const AvInput& film, AVStream& video, const AVPa
     picture.pixel_height = std::max(1U, at_least_zero(shape.den));
   }
   picture.transfer = transfer_of(codec.color_trc);
+  picture.states_only_transfer = picture.transfer != Transfer::sdr &&
+                                 codec.color_primaries == AVCOL_PRI_UNSPECIFIED &&
+                                 codec.color_space == AVCOL_SPC_UNSPECIFIED;
   picture.orientation = static_cast<std::uint8_t>(orientation_of(video));
   picture.is_interlaced = field_order_of(video, key_frame) > AV_FIELD_PROGRESSIVE;
   picture.needs_dolby_vision = needs_dolby_vision(video);
   picture.codec_string = codec_string_of(codec);
+  picture.is_undecodable = !is_decodable(video);
   return picture;
 }
 
-void describe_tracks(const AvInput& film, ItemDetails& details) {
+void describe_tracks(const ByteSource& file, const AvInput& film, const AVPacket* key_frame,
+                     ItemDetails& details) {
   for (const auto* stream : std::span(film.get()->streams, film.get()->nb_streams)) {
     if (stream->codecpar->codec_type == AVMEDIA_TYPE_AUDIO && details.sounds.size() < sounds_max) {
-      details.sounds.push_back(sound_track_of(*stream));
+      auto sound = sound_track_of(*stream);
+      if (is_decodable(*stream) && mend_pcm_depth(file, *stream, sound)) {
+        details.sounds.push_back(std::move(sound));
+      } else {
+        details.tags.emplace(undecodable_sound_tag, name_of_undecodable(*stream));
+      }
     } else if (is_text_subtitle(*stream) && details.subtitles.size() < subtitles_max) {
       details.subtitles.push_back(subtitle_track_of(*stream));
     } else if (is_picture_subtitle(*stream) &&
                details.picture_subtitles.size() < picture_subtitles_max) {
       details.picture_subtitles.push_back(subtitle_track_of(*stream));
     }
+  }
+  const auto& video = *film.first_stream(AVMEDIA_TYPE_VIDEO);
+  if (!caption_data_in(bytes_of(key_frame)).empty() && details.subtitles.size() < subtitles_max) {
+    details.subtitles.push_back(
+        {.language = details.sounds.empty() ? "" : details.sounds.front().language,
+         .title = "CC",
+         .stream = at_least_zero(video.index),
+         .is_for_deaf = true,
+         .is_in_picture = true});
+  }
+  if (details.picture.is_undecodable && video.codecpar->codec_id == AV_CODEC_ID_NONE) {
+    details.video_codec = ascii_lower(name_of_undecodable(video));
   }
 }
 

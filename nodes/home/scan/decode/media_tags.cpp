@@ -316,6 +316,19 @@ void MediaTags::settle_loudness() {
   }
 }
 
+/// These are the tags in which Audiobookshelf finds a book's series. See also `name_book_series`.
+void MediaTags::settle_series() {
+  set("series", take("show"));
+  if (has("series")) {
+    set("seriespart", take(has("episodeid") ? "episodeid" : "part"));
+  }
+  // A movement's number is cut to a whole one.
+  if (const auto number = values_.find("movementnumber");
+      number != values_.end() && !number->second.empty() && number->second.front().contains('.')) {
+    set("seriespart", number->second.front());
+  }
+}
+
 void MediaTags::settle_works() {
   // Some taggers write a movement's name where Picard writes its number.
   const auto number = take_count("movementnumber", "movementtotal");
@@ -420,6 +433,9 @@ void MediaTags::fill(ProbeAnswer& answer) && {
   read_vinyl_position(track, answer);
   settle_dates(answer);
   settle_loudness();
+  if (answer.kind == ItemKind::audio) {
+    settle_series();
+  }
   settle_works();
   settle_camera();
   settle_opinions(answer);

@@ -36,6 +36,7 @@ class MediaTags final {
   std::string take_count(const std::string& name, const std::string& total_name);
   void settle_dates(ProbeAnswer& answer);
   void settle_loudness();
+  void settle_series();
   void settle_works();
   void settle_camera();
   void settle_opinions(ProbeAnswer& answer);

@@ -127,6 +127,21 @@ std::string xmp_text(std::string_view xmp, const std::string& name) {
   return text;
 }
 
+/// Adds each value of a property that may occur many times, as the name of a face does.
+void add_xmp_keywords(std::string_view xmp, const std::string& name, MediaTags& tags) {
+  constexpr int occurrences_max = 64;
+  constexpr std::size_t value_bytes_max = 8192;
+  auto at = xmp.find(name);
+  for (int count = 0; count < occurrences_max && at != std::string_view::npos; ++count) {
+    const auto end = at + name.size();
+    const bool is_end_tag = at != 0 && xmp[at - 1] == '/';
+    if (!is_end_tag && xmp.substr(end, 1).find_first_of("=> \r\n") == 0) {
+      tags.add("keywords", xmp_text(xmp.substr(at, value_bytes_max), name));
+    }
+    at = xmp.find(name, end);
+  }
+}
+
 /// The description in its first language, with its entities resolved.
 std::string xmp_description(std::string_view xmp) {
   constexpr std::string_view name = "dc:description";
@@ -216,6 +231,13 @@ int read_photo_metadata(const ByteSource& exif, std::string_view xmp, ProbeAnswe
   }
   for (const auto* name : {"dc:title", "dc:description", "dc:subject"}) {
     tags.add("keywords", xmp_text(xmp, name));
+  }
+  // Places and persons, as IPTC, the Metadata Working Group and Windows name them.
+  for (const auto* name : {"photoshop:City", "photoshop:State", "photoshop:Country",
+                           "Iptc4xmpCore:Location", "Iptc4xmpExt:City", "Iptc4xmpExt:ProvinceState",
+                           "Iptc4xmpExt:CountryName", "Iptc4xmpExt:Sublocation",
+                           "Iptc4xmpExt:PersonInImage", "mwg-rs:Name", "MPReg:PersonDisplayName"}) {
+    add_xmp_keywords(xmp, name, tags);
   }
   std::move(tags).fill(answer);
   // Without a camera's name, only this tells a link that "cover.jpg" is no mere artwork.

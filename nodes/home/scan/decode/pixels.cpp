@@ -10,6 +10,7 @@
 #include <fmt/format.h>
 #include <gmodule.h>
 #include <memory>
+#include <span>
 #include <unistd.h>
 #include <utility>
 #include <vips/vips.h>
@@ -72,20 +73,6 @@ bool has_heif_box(const ByteSource& picture) {
   return picture.read(4, 4) == "ftyp";
 }
 
-ImagePtr load_heif(const SourcePtr& source, gboolean wants_preview) {
-  return ImagePtr(source ? vips_image_new_from_source(source.get(), "", "access",
-                                                      VIPS_ACCESS_SEQUENTIAL, "thumbnail",
-                                                      wants_preview, nullptr)
-                         : nullptr);
-}
-
-/// Encoders round a preview's shorter side to an even number, so it may be off by under two pixels.
-bool has_shape_of(PictureSize preview, PictureSize whole) {
-  const auto skew =
-      std::int64_t{preview.width} * whole.height - std::int64_t{preview.height} * whole.width;
-  return std::abs(skew) < 2 * std::int64_t{std::max(whole.width, whole.height)};
-}
-
 std::string metadata_block(VipsImage* image, const char* name) {
   const void* data = nullptr;
   std::size_t bytes = 0;
@@ -139,15 +126,30 @@ bool run_vips(ImagePtr& image, Operation operation, Arguments... arguments) {
   return true;
 }
 
+/// Whether nearly all that can be seen of an RGBA picture in memory would vanish on white.
+bool is_white_shape(const VipsImage& image) {
+  constexpr double light_min = 224;
+  const std::span<const std::uint8_t> rgba(image.data, VIPS_IMAGE_SIZEOF_IMAGE(&image));
+  double seen = 0;
+  double light = 0;
+  for (std::size_t at = 0; at + 4 <= rgba.size(); at += 4) {
+    seen += rgba[at + 3];
+    light += std::min({rgba[at], rgba[at + 1], rgba[at + 2]}) >= light_min ? rgba[at + 3] : 0;
+  }
+  return light > 0.9 * seen;
+}
+
+/// Leaves the picture in memory, because rotation needs random access. It is null after an error.
 void convert_to_opaque_srgb(ImagePtr& image) {
   if (vips_image_get_typeof(image.get(), VIPS_META_ICC_NAME) != 0) {
     run_vips(image, vips_icc_transform, "srgb", "embedded", TRUE);  // A bad profile is ignored.
   }
   run_vips(image, vips_colourspace, VIPS_INTERPRETATION_sRGB);
-  if (vips_image_hasalpha(image.get()) != 0) {
-    auto* white = vips_array_double_newv(1, 255.0);
-    run_vips(image, vips_flatten, "background", white);
-    vips_area_unref(reinterpret_cast<VipsArea*>(white));
+  image.reset(vips_image_copy_memory(image.get()));
+  if (image && vips_image_hasalpha(image.get()) != 0) {
+    auto* ground = vips_array_double_newv(1, is_white_shape(*image) ? 64.0 : 255.0);
+    run_vips(image, vips_flatten, "background", ground);
+    vips_area_unref(reinterpret_cast<VipsArea*>(ground));
   }
 }
 
@@ -163,7 +165,6 @@ Bytes thumbnail_jpeg(Thumbnail thumbnail, Input* input, int orientation, Picture
   }
   ImagePtr image(small);
   convert_to_opaque_srgb(image);
-  image.reset(vips_image_copy_memory(image.get()));  // Rotation needs random access.
   if (!image) {
     return {};
   }
@@ -223,7 +224,7 @@ std::optional<PictureHeader> read_picture_header(const ByteSource& picture) {
 
 Bytes shrink_to_jpeg(const ByteSource& picture, int orientation, PictureSize box) {
   const auto header = read_picture_header(picture);
-  if (!header || std::int64_t{header->size.width} * header->size.height > decoded_pixels_max) {
+  if (!header || std::cmp_greater(header->size.pixels(), decoded_pixels_max)) {
     return {};
   }
   const auto source = open_vips_source(picture);
@@ -231,23 +232,9 @@ Bytes shrink_to_jpeg(const ByteSource& picture, int orientation, PictureSize box
     return thumbnail_jpeg(vips_thumbnail_source, source.get(), orientation, box);
   }
   // Given the source, libvips would take the file's preview whenever that is larger than the box.
-  return thumbnail_jpeg(vips_thumbnail_image, load_heif(source, FALSE).get(), orientation, box);
-}
-
-Bytes heif_preview_jpeg(const ByteSource& picture, PictureSize box) {
-  const auto header = has_heif_box(picture) ? read_picture_header(picture) : std::nullopt;
-  const auto preview = header ? load_heif(open_vips_source(picture), TRUE) : nullptr;
-  if (!preview) {
-    return {};
-  }
-  const PictureSize size{static_cast<std::uint32_t>(preview->Xsize),
-                         static_cast<std::uint32_t>(preview->Ysize)};
-  // libvips gives the whole picture if it finds no preview.
-  if (size.width >= header->size.width || !has_shape_of(size, header->size) ||
-      (size.width < box.width && size.height < box.height)) {
-    return {};
-  }
-  return thumbnail_jpeg(vips_thumbnail_image, preview.get(), 1, box);
+  const ImagePtr whole(
+      vips_image_new_from_source(source.get(), "", "access", VIPS_ACCESS_SEQUENTIAL, nullptr));
+  return thumbnail_jpeg(vips_thumbnail_image, whole.get(), orientation, box);
 }
 
 Bytes shrink_to_jpeg(const Pixels& pixels, int orientation, PictureSize box) {
@@ -259,6 +246,10 @@ Bytes shrink_to_jpeg(const Pixels& pixels, int orientation, PictureSize box) {
       static_cast<int>(pixels.size.height), pixels.bands, VIPS_FORMAT_UCHAR));
   if (image) {
     image->Type = pixels.bands == 1 ? VIPS_INTERPRETATION_B_W : VIPS_INTERPRETATION_sRGB;
+  }
+  if (image && !pixels.profile.empty()) {
+    vips_image_set_blob_copy(image.get(), VIPS_META_ICC_NAME, pixels.profile.data(),
+                             pixels.profile.size());
   }
   return thumbnail_jpeg(vips_thumbnail_image, image.get(), orientation, box);
 }

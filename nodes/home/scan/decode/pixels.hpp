@@ -13,6 +13,7 @@ struct PictureSize {
   std::uint32_t width = 0;
   std::uint32_t height = 0;
 
+  [[nodiscard]] std::uint64_t pixels() const { return std::uint64_t{width} * height; }
   /// The size after an EXIF orientation is applied or undone.
   [[nodiscard]] PictureSize oriented(int orientation) const {
     return orientation >= 5 ? PictureSize{height, width} : *this;
@@ -24,6 +25,7 @@ struct Pixels {
   PictureSize size = {};
   int bands = 4;  ///< Grey, RGB or RGBA.
   Bytes data = {};
+  Bytes profile = {};  ///< ICC. Empty: the colours are sRGB.
 };
 
 struct PictureHeader {
@@ -42,11 +44,9 @@ void load_picture_modules();
 [[nodiscard]] std::optional<PictureHeader> read_picture_header(const ByteSource& picture);
 
 /// An upright sRGB JPEG without metadata that fits into `box`. Nothing is enlarged, and
-/// transparency becomes white. It is made from the whole picture, and is empty after an error.
+/// transparency becomes white, or dark grey around a white shape. It is made from the whole
+/// picture, and is empty after an error.
 [[nodiscard]] Bytes shrink_to_jpeg(const ByteSource& picture, int orientation, PictureSize box);
 [[nodiscard]] Bytes shrink_to_jpeg(const Pixels& pixels, int orientation, PictureSize box);
-/// Likewise from the preview inside a HEIF or AVIF file. It is empty if there is none that has the
-/// picture's shape, fills `box` and can be decoded, which those of some Sony cameras cannot.
-[[nodiscard]] Bytes heif_preview_jpeg(const ByteSource& picture, PictureSize box);
 
 }  // namespace hearth::home

@@ -3,6 +3,7 @@
 #include "messages/base/text.hpp"
 #include "nodes/home/scan/decode/ascii.hpp"
 #include "nodes/home/scan/decode/av_input.hpp"
+#include "nodes/home/scan/decode/closed_captions.hpp"
 #include "nodes/home/scan/decode/prose_text.hpp"
 #include "nodes/home/scan/probe_answer.hpp"
 
@@ -164,6 +165,9 @@ Bytes convert_subtitles(const ByteSource& file, const MediaType& type, std::uint
   }
   if (format != CueFormat::webvtt || !text.starts_with("WEBVTT")) {  // That keeps its layout.
     auto [cues, ass_head] = is_external ? cues_in_text(text) : decode_cues(file, nullptr, stream);
+    if (cues.empty() && !is_external) {
+      cues = decode_captions(file, stream);
+    }
     text = cues.empty() ? "" : decode_prose(write_cues(std::move(cues), format, ass_head));
   }
   return {text.begin(), text.end()};

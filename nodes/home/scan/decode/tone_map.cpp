@@ -25,29 +25,47 @@ double nits_of(double signal, Transfer transfer) {
   return 1000 * std::pow(scene, 1.2);
 }
 
+constexpr double display_gamma = 2.4;
+
+/// From each of `Primaries` to those of BT.709, row by row. The last is that of ITU-R BT.2407.
+constexpr std::array<std::array<float, 9>, 3> matrices_to_bt709{{
+    {1, 0, 0, 0, 1, 0, 0, 0, 1},
+    {1.2249F, -0.2249F, 0, -0.0421F, 1.0421F, 0, -0.0196F, -0.0786F, 1.0983F},
+    {1.6605F, -0.5876F, -0.0728F, -0.1246F, 1.1329F, -0.0083F, -0.0182F, -0.1006F, 1.1187F},
+}};
+
 }  // namespace
 
-void append_tone_mapped(BytesView deep, Transfer transfer, Bytes& pixels) {
-  constexpr std::size_t pixel_bytes = 8;
-  constexpr double display_gamma = 2.4;
-  for (; deep.size() >= pixel_bytes; deep = deep.subspan(pixel_bytes)) {
-    const auto light = [deep, transfer](std::size_t at) {
-      return nits_of((deep[at] + 256 * deep[at + 1]) / 65'535.0, transfer) / tone_white_nits;
-    };
-    const auto red = light(0);
-    const auto green = light(2);
-    const auto blue = light(4);
-    // The matrix of ITU-R BT.2407.
-    const std::array colour{1.6605 * red - 0.5876 * green - 0.0728 * blue,
-                            -0.1246 * red + 1.1329 * green - 0.0083 * blue,
-                            -0.0182 * red - 0.1006 * green + 1.1187 * blue};
-    const auto brightest = std::max(std::ranges::max(colour), 1e-6);
-    const auto gain = tone_mapped(brightest) / brightest;
+ToneMap::ToneMap(Transfer transfer, Primaries primaries)
+    : is_hdr_(transfer != Transfer::sdr),
+      matrix_(matrices_to_bt709.at(static_cast<std::size_t>(primaries))) {
+  for (std::size_t step = 0; step < steps; ++step) {
+    const auto value = static_cast<double>(step) / (steps - 1);
+    light_of_.at(step) = static_cast<float>(is_hdr_ ? nits_of(value, transfer) / tone_white_nits
+                                                    : std::pow(value, display_gamma));
+    signal_of_.at(step) =
+        static_cast<std::uint8_t>(std::lround(255 * std::pow(value, 2 / display_gamma)));
+  }
+}
+
+void ToneMap::append(std::span<const std::uint16_t> deep, std::size_t bands, Bytes& pixels) const {
+  constexpr auto values_per_step = 65'536 / steps;
+  for (; deep.size() >= bands; deep = deep.subspan(bands)) {
+    const auto red = light_of_.at(deep[0] / values_per_step);
+    const auto green = light_of_.at(deep[1] / values_per_step);
+    const auto blue = light_of_.at(deep[2] / values_per_step);
+    const std::array colour{matrix_[0] * red + matrix_[1] * green + matrix_[2] * blue,
+                            matrix_[3] * red + matrix_[4] * green + matrix_[5] * blue,
+                            matrix_[6] * red + matrix_[7] * green + matrix_[8] * blue};
+    const double brightest = std::max(std::ranges::max(colour), 1e-6F);
+    const auto gain = is_hdr_ ? static_cast<float>(tone_mapped(brightest) / brightest) : 1.0F;
     for (const auto component : colour) {
-      const auto signal = std::pow(std::clamp(component * gain, 0.0, 1.0), 1 / display_gamma);
-      pixels.push_back(static_cast<std::uint8_t>(std::lround(255 * signal)));
+      const auto root = std::sqrt(std::clamp(component * gain, 0.0F, 1.0F));
+      pixels.push_back(signal_of_.at(static_cast<std::size_t>(root * (steps - 1))));
     }
-    pixels.push_back(deep[pixel_bytes - 1]);
+    if (bands == 4) {
+      pixels.push_back(static_cast<std::uint8_t>(deep[3] >> 8U));
+    }
   }
 }
 
