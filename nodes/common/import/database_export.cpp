@@ -258,9 +258,8 @@ Result<std::string> export_database(const fs::path& path, const fs::path& scratc
                                       "choose one of that server's backups");
 }
 
-Result<std::vector<std::string>> hidden_in_apple_photos(const fs::path& file,
-                                                        const fs::path& scratch,
-                                                        const std::function<bool()>& stopped) {
+Result<AppleAssets> assets_of_apple_photos(const fs::path& file, const fs::path& scratch,
+                                           const std::function<bool()>& stopped) {
   for (const auto& part : {file, fs::path(file.native() + "-wal")}) {
     if (open_plain(part)) {
       continue;
@@ -288,13 +287,17 @@ Result<std::vector<std::string>> hidden_in_apple_photos(const fs::path& file,
                             "is damaged, or from a version of Photos that Hearth does not know: "
                             "copy the library again while Photos is closed, or export its photos");
   }
-  std::vector<std::string> names;
+  AppleAssets assets;
   for (const auto& name : answer.at("hidden")) {
     if (name.is_string()) {
-      names.push_back(name.get<std::string>());
+      assets.hidden.push_back(name.get<std::string>());
     }
   }
-  return names;
+  if (const auto shown = answer.find("shown");
+      shown != answer.end() && shown->is_number_unsigned()) {
+    assets.shown = shown->get<std::uint64_t>();
+  }
+  return assets;
 }
 
 }  // namespace hearth::moving

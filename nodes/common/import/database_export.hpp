@@ -5,6 +5,7 @@
 #include "messages/base/result.hpp"
 #include "messages/base/types.hpp"
 
+#include <cstdint>
 #include <filesystem>
 #include <functional>
 #include <string>
@@ -35,11 +36,16 @@ inline constexpr std::string_view no_server_database =
 [[nodiscard]] Result<std::string> export_database(const std::filesystem::path& path,
                                                   const std::filesystem::path& scratch);
 
-/// Returns the UUIDs of the assets that are hidden or recently deleted, and the paths of their
-/// originals in the library. The database `file` is copied and parsed as by `export_database`, and
-/// the errors are the same. `stopped` is asked at least once a second, and gives `stopping`.
-[[nodiscard]] Result<std::vector<std::string>> hidden_in_apple_photos(
-    const std::filesystem::path& file, const std::filesystem::path& scratch,
-    const std::function<bool()>& stopped);
+struct AppleAssets {
+  /// The UUIDs of those that are hidden or recently deleted, and the paths of their originals.
+  std::vector<std::string> hidden = {};
+  std::uint64_t shown = 0;  ///< How many others should have an original in the library.
+};
+
+/// The database `file` is copied and parsed as by `export_database`, and the errors are the same.
+/// `stopped` is asked at least once a second, and gives `stopping`.
+[[nodiscard]] Result<AppleAssets> assets_of_apple_photos(const std::filesystem::path& file,
+                                                         const std::filesystem::path& scratch,
+                                                         const std::function<bool()>& stopped);
 
 }  // namespace hearth::moving

@@ -132,21 +132,27 @@ class ServerDatabase {
   }
 
   /// Returns the UUIDs and the paths of the assets that Apple Photos hides or has recently deleted.
-  /// The tables are as the program osxphotos reads them.
+  /// It also counts the others. The tables are as the program osxphotos reads them.
   std::string read_apple_photos() {
     open();
     std::string query =
         "SELECT 'Masters/' || imagePath AS path FROM RKMaster WHERE uuid IN "
         "(SELECT masterUuid FROM RKVersion WHERE isHidden <> 0 OR isInTrash <> 0)";
+    std::int64_t shown = 0;
     if (const auto* table = has("ZASSET") ? "ZASSET" : "ZGENERICASSET"; has(table)) {
       query = fmt::format(
           "SELECT ZUUID AS uuid, 'originals/' || ZDIRECTORY || '/' || ZFILENAME AS path FROM {} "
           "WHERE ZHIDDEN <> 0 OR ZTRASHEDSTATE <> 0",
           table);
+      // The library's own originals lie in folders that are named by one digit.
+      each(fmt::format("SELECT count(*) FROM {} WHERE ZHIDDEN = 0 AND ZTRASHEDSTATE = 0 AND "
+                       "length(ZDIRECTORY) = 1",
+                       table),
+           nullptr, [&shown](sqlite3_stmt* row) { shown = sqlite3_column_int64(row, 0); });
     } else {
       need({"RKMaster", "RKVersion"});
     }
-    text_ = R"({"hidden":[)";
+    text_ = fmt::format(R"({{"shown":{},"hidden":[)", shown);
     each(query, nullptr, [this](sqlite3_stmt* asset) {
       for (const auto& name : members_of(asset)) {
         write(name);

@@ -77,7 +77,27 @@ std::uint64_t state_of_database(const fs::path& database) {
   return hash | 1U;
 }
 
+/// Counts up to `wanted` of the originals that are not hidden. Their companions have a "_".
+std::uint64_t count_originals(const fs::path& library, const ApplePlace& top,
+                              std::uint64_t wanted) {
+  std::uint64_t count = 0;
+  std::error_code error;
+  for (fs::recursive_directory_iterator each(library / "originals", error), end;
+       !error && each != end && count < wanted; each.increment(error)) {
+    const auto name = each->path().filename().string();
+    count += each.depth() == 1 && !name.contains('_') && !top.hides(name, false) ? 1U : 0U;
+  }
+  return count;
+}
+
 }  // namespace
+
+std::string missing_originals_text(std::uint64_t count) {
+  return "the library lacks the originals of " + std::to_string(count) +
+         " of its photos and videos: in the iCloud settings of Photos, choose Download Originals "
+         "to "
+         "this Mac";
+}
 
 ApplePlace ApplePlace::below(std::string_view path) const {
   return assets ? ApplePlace{assets, join_path(folder, caseless(path))} : ApplePlace{};
@@ -143,7 +163,8 @@ Result<ApplePlace> AppleLibraries::enter(const StartScan& order, const std::stri
     // Early versions of iPhoto have no such database.
     const bool has_none =
         library.extension() != ".photoslibrary" && type_at(database) == fs::file_type::not_found;
-    reading = {has_none ? Assets(std::make_shared<const HiddenAssets>()) : read(database), state};
+    reading = has_none ? Reading{} : read(database);
+    reading.database_state = state;
     const auto now = std::chrono::steady_clock::now();
     watcher_.defer_databases(now + (now - begun) * pause_per_reading);
     if (!order.scope.contains(path)) {
@@ -151,18 +172,26 @@ Result<ApplePlace> AppleLibraries::enter(const StartScan& order, const std::stri
     }
   }
   HEARTH_TRY(reading.assets);
-  return ApplePlace{reading.assets.value()}.below(
-      folder == library ? std::string() : folder.lexically_relative(library).native());
+  ApplePlace top{reading.assets.value()};
+  if (folder != library) {
+    return top.below(folder.lexically_relative(library).native());
+  }
+  top.missing_originals = reading.shown - count_originals(library, top, reading.shown);
+  return top;
 }
 
-AppleLibraries::Assets AppleLibraries::read(const fs::path& database) const {
-  HEARTH_TRY_VALUE(names, moving::hidden_in_apple_photos(database, scratch_, stopped_));
+AppleLibraries::Reading AppleLibraries::read(const fs::path& database) const {
+  const auto listed = moving::assets_of_apple_photos(database, scratch_, stopped_);
+  if (!listed) {
+    return {listed.error()};
+  }
   HiddenAssets assets;
-  for (const auto& each : names) {
+  for (const auto& each : listed.value().hidden) {
     const auto [folder, name] = split_path(each);
     assets[caseless(folder)].insert(caseless(name_stem(name)));
   }
-  return std::make_shared<const HiddenAssets>(std::move(assets));
+  return {.assets = std::make_shared<const HiddenAssets>(std::move(assets)),
+          .shown = listed.value().shown};
 }
 
 }  // namespace hearth::home

@@ -24,13 +24,17 @@ using HiddenAssets = std::map<std::string, PathSet, std::less<>>;
 /// ApplePlace is a folder of a library. The default lies in none, and hides nothing.
 struct ApplePlace {
   std::shared_ptr<const HiddenAssets> assets = {};
-  std::string folder = {};  ///< Its caseless path in the library.
+  std::string folder = {};              ///< Its caseless path in the library.
+  std::uint64_t missing_originals = 0;  ///< Only the library's own folder states them.
 
   /// The place of the folder at the relative `path` below this one.
   [[nodiscard]] ApplePlace below(std::string_view path) const;
   /// Whether `name` is a hidden original, a companion of one, or a folder without originals.
   [[nodiscard]] bool hides(std::string_view name, bool is_folder) const;
 };
+
+/// The cause and the remedy.
+[[nodiscard]] std::string missing_originals_text(std::uint64_t count);
 
 /// AppleLibraries reads the databases of the libraries in or around one media folder, and reads one
 /// again only after it has changed. One thread uses it.
@@ -54,9 +58,10 @@ class AppleLibraries {
     Assets assets = std::shared_ptr<const HiddenAssets>();
     std::uint64_t database_state = 0;  ///< Zero: it has to be read again.
     bool was_met = true;
+    std::uint64_t shown = 0;  ///< As in `moving::AppleAssets`.
   };
 
-  [[nodiscard]] Assets read(const std::filesystem::path& database) const;
+  [[nodiscard]] Reading read(const std::filesystem::path& database) const;
 
   std::filesystem::path scratch_;
   FolderWatcher& watcher_;

@@ -103,6 +103,10 @@ class Walk {
       has_content_ = true;
       return;
     }
+    if (const auto missing = apple.value().missing_originals; missing != 0) {
+      problem(path, apple_originals);
+      context_.ledger.details[path] = missing_originals_text(missing);
+    }
     exclusions->enter_library(apple.value());
     take_files(folder, fd.get(), *listing, *exclusions);
     fd.reset();
@@ -296,7 +300,7 @@ class Walk {
         file.sidecars = std::make_unique<FilmSidecars>();
         file.sidecars->subtitle_paths.push_back(std::move(path));
       }
-      file.descriptions = descriptions.of(file.name, *type);
+      file.descriptions = descriptions.of(file.name, *type, file.sidecars.get());
       used_.note(file);
       if (is_wanted && hidden.mark(file)) {
         hide(file.path(), {reason_for_hiding(file)});
@@ -305,7 +309,7 @@ class Walk {
       }
     }
     listing.files = {};
-    used_.count_unused(folder.path, others, passed);
+    used_.count_unused(folder.path, others, passed, context_.ledger);
     if (passed != PassedOver{}) {
       context_.ledger.passed_over[folder.path] = passed;
     }

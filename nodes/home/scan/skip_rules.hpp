@@ -39,6 +39,8 @@ inline constexpr std::string_view hidden_by_google = "google_photos";
 inline constexpr std::string_view hidden_by_system = "system";
 /// The problem of a library of Apple Photos whose database cannot be read.
 inline constexpr std::string_view apple_database = "apple_database";
+/// The problem of such a library that lacks some of its originals.
+inline constexpr std::string_view apple_originals = "apple_originals";
 
 /// Sources: Jellyfin's "Excluding Files and Directories", `Filter.py` of Plex's scanners,
 /// Navidrome's `IgnoreChecker`, and `FileUtils.isDirectoryHidden` of Android's MediaProvider.

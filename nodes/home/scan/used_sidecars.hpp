@@ -18,8 +18,9 @@ namespace hearth::home {
 class UsedSidecars {
  public:
   void note(const FoundFile& file);
+  /// The files that other servers list as films are named in `ledger`, with what to do.
   void count_unused(const std::string& folder, const std::vector<std::string>& names,
-                    PassedOver& passed);
+                    PassedOver& passed, ScanLedger& ledger);
 
  private:
   std::set<std::string> paths_;  ///< Until their folder is counted. Subtitles may lie further down.
