@@ -7,7 +7,7 @@ import { isKnownContainer } from "../requests/answers";
 import { isGone } from "../requests/client";
 import { ancestorsOf, childrenOf, fetchItem, linkSecret } from "../requests/library";
 import type { Item } from "../api/types";
-import { about, count, facts, length, shownTitle, takenAt } from "../text/format";
+import { about, count, facts, length, seriesOf, shownTitle, takenAt } from "../text/format";
 import { releaseOf, roleName } from "../text/music";
 import { useLoad } from "../ui/use_load";
 import {
@@ -69,7 +69,7 @@ function kindOf(item: Item): string | undefined {
   const roles = item.roles?.filter((role) => role !== "albumartist" && role !== "artist") ?? [];
   const isPerformer = roles.length < (item.roles?.length ?? 1);
   const kind = item.audiobook
-    ? t("Audiobook")
+    ? facts(t("Audiobook"), seriesOf(item))
     : kinds[item.photoAlbum ? "album" : (item.collection ?? item.kind)];
   return facts(isPerformer && kind, ...roles.map(roleName));
 }

@@ -4,6 +4,7 @@ import type { CodecAbility, PlaybackRequest } from "../api/types";
 import { video } from "./film_element";
 
 export const isSafari = (): boolean => "webkitSetPresentationMode" in video;
+export const isChromium = navigator.userAgent.includes("Chrome/");
 
 /** Safari plays HLS by itself, and iPhones have no Media Source Extensions for hls.js. */
 export const needsHlsLibrary = (): boolean => !isSafari() && "MediaSource" in window;
@@ -77,12 +78,14 @@ export const receiverAbilities: PlaybackRequest = {
 /** `channels` is the most that any sound track of the film has. */
 export function abilities(channels: number): PlaybackRequest {
   const known = codecs.filter(([, type]) => plays(type));
+  // Live Photos have PCM. No browser tells whether it plays that in a film, and Firefox does not.
+  const pcm = isSafari() || isChromium ? [{ codec: "pcm_s16le" }, { codec: "pcm_s16be" }] : [];
   const streams = (type: string) =>
     type.startsWith("video/mp4") && (!needsHlsLibrary() || MediaSource.isTypeSupported(type));
   return {
     // Every browser opens a phone's QuickTime file as MP4, though only Safari says so.
     mimes: ["video/mp4", "video/quicktime", ...["video/webm", "video/x-matroska"].filter(plays)],
-    codecs: known.map(([codec, , tenBits]) => limitsOf(codec, tenBits, channels)),
+    codecs: [...known.map(([codec, , tenBits]) => limitsOf(codec, tenBits, channels)), ...pcm],
     hlsCodecs: known.filter(([, type]) => streams(type)).map(([codec]) => codec),
     // Safari and Chromium tone-map HDR for an ordinary screen. Others show it grey.
     hdr: isSafari() || "chrome" in window || matchMedia("(video-dynamic-range: high)").matches,

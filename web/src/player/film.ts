@@ -11,7 +11,7 @@ import { messageOf, noFailures, recovery, type Cause } from "../play_rules/recov
 import { tell } from "../state/notices";
 import { limitNamed, qualityNames, qualityNow } from "../state/preferences";
 import { copyOf, isLocked } from "../store/copies";
-import { abilities, isSafari, needsHlsLibrary, receiverAbilities } from "./abilities";
+import { abilities, isChromium, isSafari, needsHlsLibrary, receiverAbilities } from "./abilities";
 import { diagnose, hasSameTracks, retryDelay } from "../requests/diagnosis";
 import { isStranded, routed, wifiOrigin } from "../requests/wifi";
 import { keptPlan } from "./film_copy";
@@ -49,7 +49,6 @@ const firstPictureMs = 3000;
 const settlingSeconds = 3;
 /** A move of less than so many seconds is a skip, which others may follow at once. */
 const skipSeconds = 11;
-const isChromium = navigator.userAgent.includes("Chrome/");
 
 export const fetchHlsLibrary = () => import("hls.js/light").catch(() => undefined);
 

@@ -22,11 +22,14 @@ const reasons: Record<string, string> = {
   album_list: t("Playlist files that only list their own album"),
   android: t("Hidden from Android's galleries, as by a .nomedia file"),
   apple_database: t("A library of Apple Photos whose database cannot be read"),
+  apple_originals: t("A library of Apple Photos whose originals are partly in iCloud"),
   apple_photos: t("Hidden or deleted in Apple Photos, or one of its previews"),
   broken: t("Cannot be parsed, so it may be damaged"),
+  disc_image: t("The image of a disc"),
   disk_full: t("Its scan waits for room on the home’s disk"),
   emby: excludedBy(".embyignore", "Emby"),
   empty: t("Empty"),
+  film_format: t("A format of films that Hearth does not read"),
   google_photos: t("Deleted or locked in Google Photos"),
   ignored: t("Matches a .hearthignore file"),
   jellyfin: excludedBy(".ignore", "Jellyfin"),
@@ -36,6 +39,7 @@ const reasons: Record<string, string> = {
   not_responding: t("The drive does not respond"),
   plex: excludedBy(".plexignore", "Plex"),
   special: t("Not a regular file"),
+  stream_url: t("The address of a stream"),
   subtitle: t("Subtitles that belong to no film"),
   symlink: t(
     "A symbolic link, which the owner can allow under “Linked folders” on the home's computer",
@@ -56,7 +60,7 @@ function explained(reason: string, path = ""): string {
 }
 
 const hasWrongRules = ({ reason, detail }: Scan["problems"][number]) =>
-  Boolean(detail) && reason !== "apple_database";
+  Boolean(detail) && !/^(apple_|disc_image|film_format|stream_url)/.test(reason);
 
 function Skipped({ scan }: { scan: Scan }) {
   const { missing = [], problemsLeftOut } = scan;

@@ -139,6 +139,10 @@ function aboutVideo(item: Item): string {
   return facts(item.year ?? t("Film"), versions || item.edition, time);
 }
 
+/** The series of an audiobook, with its number in that. */
+export const seriesOf = ({ tags: { series, seriespart } = {} }: Item): string | undefined =>
+  series && seriespart ? `${series} #${seriespart}` : series;
+
 /** The line below an item's title. */
 export function about(item: Item): string {
   if (item.missing) return facts(t("Missing"), item.artist, item.album);
@@ -150,7 +154,7 @@ export function about(item: Item): string {
   const children = item.childCount ?? 0;
   switch (item.collection) {
     case "album":
-      return facts(item.audiobook && t("Audiobook"), item.artist, item.year);
+      return facts(item.audiobook && (seriesOf(item) ?? t("Audiobook")), item.artist, item.year);
     case "artist":
     case "genre":
       return count(children, "album");

@@ -25,7 +25,7 @@ export function tagLabel(name: string): string {
   if (tagNames[name]) return tagNames[name];
   const words = name
     .replace(
-      /^(album|catalog|disc|dj|movement|original|release|show|title|total)(?=[a-z]{2})/,
+      /^(album|catalog|disc|dj|movement|original|release|series|show|title|total)(?=[a-z]{2})/,
       "$1 ",
     )
     .replace(/(album|release)(artist|group|track)/, "$1 $2")
