@@ -7,8 +7,12 @@
 #include "messages/base/check.hpp"
 #include "messages/base/text.hpp"
 #include "nodes/home/scan/decode/audio_frames.hpp"
+#include "nodes/home/scan/decode/camera_clocks.hpp"
 #include "nodes/home/scan/decode/capture_time.hpp"
+#include "nodes/home/scan/decode/closed_captions.hpp"
 #include "nodes/home/scan/decode/description_text.hpp"
+#include "nodes/home/scan/decode/heif_file.hpp"
+#include "nodes/home/scan/decode/jxl_file.hpp"
 #include "nodes/home/scan/decode/motion_photo.hpp"
 #include "nodes/home/scan/decode/photo_metadata.hpp"
 #include "nodes/home/scan/decode/picture_hash.hpp"
@@ -18,6 +22,28 @@
 #include <cstdint>
 
 namespace fuzz_media_parsers {
+
+namespace {
+
+void check_device_formats(std::string_view text) {
+  namespace home = hearth::home;
+  const home::ByteSource file(text);
+  const home::HeifFile heif(file);
+  if (const auto layout = heif.primary() ? heif.layout_of(*heif.primary()) : std::nullopt) {
+    HEARTH_CHECK(!layout->tiles.empty() && layout->tiles.size() % layout->columns == 0);
+    HEARTH_CHECK(layout->orientation >= 1 && layout->orientation <= 8);
+    HEARTH_CHECK(heif.header().value_or(home::PictureHeader{}).size.pixels() != 0);
+  }
+  HEARTH_CHECK(home::picture_hash(file, "heic", 1) != 0);
+  HEARTH_CHECK(home::jxl_metadata(file).xmp.size() <= home::box_bytes_max);
+  HEARTH_CHECK(text.contains(home::jxl_codestream_head(file)));
+  HEARTH_CHECK(home::caption_data_in(text).size() % 3 == 0);
+  for (const auto read : {home::avchd_time, home::dv_time, home::gopro_gps_time}) {
+    HEARTH_CHECK(read(text).size() <= 16);
+  }
+}
+
+}  // namespace
 
 int test_one_input(const std::uint8_t* data, std::size_t size) {
   namespace home = hearth::home;
@@ -36,8 +62,9 @@ int test_one_input(const std::uint8_t* data, std::size_t size) {
     HEARTH_CHECK((home::picture_hash(file, format, 1) == 0) ==
                  (home::picture_hash(file, format, 6) == 0));
   }
+  check_device_formats(text);
 
-  for (const auto* extension : {"nfo", "json", "xmp"}) {
+  for (const auto* extension : {"nfo", "json", "xmp", "idx"}) {
     const auto sent = home::encode_probe_answer(home::parse_description(extension, text));
     HEARTH_CHECK(static_cast<bool>(home::decode_probe_answer(sent)));
   }

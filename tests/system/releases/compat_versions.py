@@ -19,6 +19,7 @@ from outputs import upnp
 from outputs.friends_lan import ip
 from outputs.tv_site import ScriptedRenderer
 from releases.compat_collector import CollectorSite
+from releases.compat_devices import DeviceUpgradeTest  # noqa: F401 (unittest runs it)
 from releases.compat_site import (GOLDEN, HOUSEHOLDS, HTTP, ROLES, SERVERS, VersionedSite,
                                   corrected, known_part)
 from servers.root_site import RootSite

@@ -11,7 +11,7 @@ from harness import Site
 from suite import PATIENCE
 
 DESCRIBE, ART, JPEG, WEBVTT, SRT = range(1, 6)
-PREVIEW = 9
+PREVIEW, JPEG_OR_STAND_IN = 9, 10
 SCHEMA = pathlib.Path(__file__).parents[4] / "messages/schema/home.capnp"
 
 

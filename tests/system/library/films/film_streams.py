@@ -11,9 +11,9 @@ BROWSER = {"mimes": ["video/mp4", "video/x-matroska"],
 FRAME_SUMS = "-an -fps_mode passthrough -f framecrc"
 
 
-def remux(options, *paths):
+def remux(options, *paths, before=""):
     inputs = [word for path in paths[:-1] for word in ("-i", path)]
-    output_of(["ffmpeg", "-v", "error", *inputs, *options.split(), paths[-1]])
+    output_of(["ffmpeg", "-v", "error", *before.split(), *inputs, *options.split(), paths[-1]])
 
 
 def colours(data, columns, rows):

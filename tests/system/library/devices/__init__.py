@@ -1,0 +1,1 @@
+"""What phones, cameras, discs and their programs really write."""
