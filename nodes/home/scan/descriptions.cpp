@@ -353,11 +353,11 @@ std::unique_ptr<Descriptions> FolderDescriptions::of(std::string_view name, cons
     add(is_video ? nfo_path(name, found->is_alone) : std::string());
   }
   add(is_video ? series_nfo_ : std::string());
-  for (const auto& label : sidecars != nullptr ? sidecars->vobsubs : std::vector<Subtitle>()) {
+  for (std::size_t at = 0; sidecars != nullptr && at < sidecars->vobsubs.size(); ++at) {
     const auto place = found->paths.size();
-    add(sidecars->subtitle_paths.at(std::size_t{2} * (label.file - 1U)));
+    add(sidecars->subtitle_paths.at(2 * at));
     if (place < found->paths.size()) {
-      found->vobsubs.emplace(place, label);
+      found->vobsubs.emplace(place, sidecars->vobsubs[at]);
     }
   }
   found->stamp = static_cast<std::uint32_t>(stable_hash("", hash) >> 32U) | 1U;
