@@ -1,9 +1,9 @@
 #include "actors/library/catalogue/misread_files.hpp"
 
 #include "actors/library/entries/item_trace.hpp"
+#include "messages/base/text.hpp"
 
 #include <algorithm>
-#include <ranges>
 
 namespace hearth::home {
 
@@ -25,11 +25,11 @@ bool is_annotated(const CatalogueStore& store, Slot slot) {
     return entry.is_audiobook;
   }
   // The only keywords that a camera leaves are its own name.
-  const auto is_added = [camera = store.tag(slot, "camera")](auto word) {
-    return !camera.contains(std::string_view(word));
+  const auto is_added = [camera = store.tag(slot, "camera")](const std::string& word) {
+    return !camera.contains(word);
   };
   return entry.disk.sidecars != 0 ||
-         std::ranges::any_of(std::views::split(entry.keywords(), ' '), is_added);
+         std::ranges::any_of(split_at_any(entry.keywords(), " "), is_added);
 }
 
 }  // namespace hearth::home

@@ -1,5 +1,6 @@
 #include "nodes/home/api/playback_route.hpp"
 
+#include "actors/library/names/text_tags.hpp"
 #include "messages/base/language.hpp"
 #include "messages/base/result.hpp"
 #include "nodes/common/http/problem.hpp"
@@ -76,6 +77,17 @@ Result<void> check_playback(const home::Item& item, const media::PlaybackChoices
   return {};
 }
 
+/// A sentence for people if the film has only sound that the home cannot decode, or else empty.
+std::string sound_warning(const home::Item& film) {
+  const auto codec = film.details.tag(home::undecodable_sound_tag);
+  return codec.empty() || !film.details.audio_codec.empty()
+             ? ""
+             : fmt::format(
+                   "The home cannot decode this film's sound ({}). It is silent unless the "
+                   "player decodes the original file.",
+                   codec);
+}
+
 nlohmann::ordered_json plan_json(const home::Item& item, const PlaybackRequest& asked,
                                  const MediaUrls& urls, bool takes_media_playlist) {
   constexpr std::array actions{"", "keep", "remux", "convert"};
@@ -101,7 +113,7 @@ nlohmann::ordered_json plan_json(const home::Item& item, const PlaybackRequest& 
   add("picture", plan.picture);
   add("sound", plan.sound);
   add("subtitles", plan.subtitles);
-  add_unless_default(json, "warning", media::sound_warning(item));
+  add_unless_default(json, "warning", sound_warning(item));
   add_unless_default(json, "warning", media::colour_warning(item, asked.device, plan));
   if (media::is_hls(plan.rendition.format)) {
     auto download = plan.rendition;

@@ -1,14 +1,12 @@
 #include "nodes/home/media/film_plan.hpp"
 
 #include "actors/access/hidden_place.hpp"
-#include "actors/library/names/text_tags.hpp"
 #include "nodes/home/media/device_limits.hpp"
 #include "nodes/home/media/film_encoding.hpp"
 #include "nodes/home/media/hls_playlist.hpp"
 #include "nodes/home/media/track_choice.hpp"
 
 #include <algorithm>
-#include <fmt/format.h>
 #include <string>
 #include <utility>
 
@@ -285,16 +283,6 @@ std::string_view colour_warning(const home::Item& film, const DeviceAbilities& d
   return picture.needs_dolby_vision && !is_decoded
              ? "The colours will be wrong unless a player with Dolby Vision gets the original file."
              : "";
-}
-
-std::string sound_warning(const home::Item& film) {
-  const auto codec = film.details.tag(home::undecodable_sound_tag);
-  return codec.empty() || !film.details.audio_codec.empty()
-             ? ""
-             : fmt::format(
-                   "The home cannot decode this film's sound ({}). It is silent unless the "
-                   "player decodes the original file.",
-                   codec);
 }
 
 std::string_view colour_warning_in_title(const home::Item& film) {

@@ -2,7 +2,6 @@
 
 #include "nodes/home/media/playback_plan.hpp"
 
-#include <string>
 #include <string_view>
 
 namespace hearth::media {
@@ -24,8 +23,5 @@ inline constexpr std::string_view reason_of_failure = "The player failed to play
 /// `plan_playback` for a video.
 [[nodiscard]] PlaybackPlan plan_film(const home::Item& film, const DeviceAbilities& device,
                                      const PlaybackChoices& choices);
-
-/// A sentence for people if the film has only sound that the home cannot decode, or else empty.
-[[nodiscard]] std::string sound_warning(const home::Item& film);
 
 }  // namespace hearth::media
