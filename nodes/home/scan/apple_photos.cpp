@@ -94,9 +94,8 @@ std::uint64_t count_originals(const fs::path& library, const ApplePlace& top,
 
 std::string missing_originals_text(std::uint64_t count) {
   return "the library lacks the originals of " + std::to_string(count) +
-         " of its photos and videos: in the iCloud settings of Photos, choose Download Originals "
-         "to "
-         "this Mac";
+         " of its photos and videos: in the iCloud settings of Photos, choose "
+         "Download Originals to this Mac";
 }
 
 ApplePlace ApplePlace::below(std::string_view path) const {
@@ -163,7 +162,7 @@ Result<ApplePlace> AppleLibraries::enter(const StartScan& order, const std::stri
     // Early versions of iPhoto have no such database.
     const bool has_none =
         library.extension() != ".photoslibrary" && type_at(database) == fs::file_type::not_found;
-    reading = has_none ? Reading{} : read(database);
+    reading = has_none ? Reading{std::make_shared<const HiddenAssets>()} : read(database);
     reading.database_state = state;
     const auto now = std::chrono::steady_clock::now();
     watcher_.defer_databases(now + (now - begun) * pause_per_reading);
