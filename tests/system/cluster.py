@@ -55,6 +55,18 @@ def wait_for(what, condition, *, pause=0.05):
         time.sleep(pause)
 
 
+def freeze(pid):
+    """Stops a process. On a busy machine, its threads run on for a while after the signal."""
+    def has_stopped():
+        with contextlib.suppress(FileNotFoundError, ProcessLookupError):  # A thread has ended.
+            return all("(stopped)" in status.read_text()
+                       for status in pathlib.Path(f"/proc/{pid}/task").glob("*/status"))
+        return False
+
+    os.kill(pid, signal.SIGSTOP)
+    wait_for(f"process {pid} to stop", has_stopped, pause=0.005)
+
+
 def work_pending(admin_address, *, tiles=True):
     """Reads the gauge `hearth_library_work_pending` at a home's admin port, which must have it."""
     pending = [value for sample, value in samples_at(admin_address).items()

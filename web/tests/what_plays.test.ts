@@ -18,6 +18,17 @@ const titlesIn = async (name: string) => (await view(name)).map(({ title }) => t
 const items = (await Promise.all(["tracks", "albums", "films"].map(view))).flat();
 const idOf = (name: string) => items.find(({ title }) => title === name)?.id;
 
+const isStoredAsSaved = () =>
+  page.evaluate(async () => {
+    const done = <Value>(request: IDBRequest<Value>) =>
+      new Promise<Value>((resolve) => (request.onsuccess = () => resolve(request.result)));
+    const opened = await done(indexedDB.open("hearth"));
+    const values = opened.transaction("values").objectStore("values");
+    const place = (await done<unknown>(values.get("place"))) as { isUnsaved: boolean };
+    opened.close();
+    return !place.isUnsaved;
+  });
+
 const isSaved = (titles: string) =>
   until(`the queue is ${titles}`, async () => (await titlesIn("queue")) === titles);
 
@@ -67,9 +78,10 @@ test("shuffle and repeat outlast a reload, and the order comes back", async () =
   await button(bar, "Repeat").click();
   await bar.getByRole("slider", { name: "Position" }).fill("60");
   await plays(page, 60);
-  const paused = page.waitForResponse(/\/queue\?/);
   await pause();
-  await paused;
+  await button(bar, "Resume").waitFor();
+  // A page that finds an unsaved queue in the store sends that, and does not ask for the home's.
+  await until("the store knows that the home has it", isStoredAsSaved);
   await Promise.all([page.waitForResponse(/views\/queue/), page.reload()]);
   await button(bar, /^Open the player/).click();
   for (const name of ["Shuffle the queue", "Repeat"])
