@@ -123,7 +123,7 @@ class ShareSite(Site):
             self.assert_gives_no_place(each.url)
         self.assertEqual([len(self.ask(f"search?q={word}")["items"])
                           for word in ("bay", "montmartre")], [1, 0])
-        hidden = self.ask("search?q=montmartre&limit=1")
+        hidden = self.ask("search?q=montmartre&limit=1&offset=1")
         self.assertEqual((hidden["total"], hidden.get("next")), (0, None))
         self.bob.run("get", files["Bay.jpg"]["id"], "-o", self.work / "got.jpg")
         self.assertEqual((self.work / "got.jpg").read_bytes(), archive["Bay.jpg"])
