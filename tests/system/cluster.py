@@ -55,7 +55,7 @@ def wait_for(what, condition, *, pause=0.05):
         time.sleep(pause)
 
 
-def freeze(pid):
+def suspend(pid):
     """Stops a process. On a busy machine, its threads run on for a while after the signal."""
     def has_stopped():
         with contextlib.suppress(FileNotFoundError, ProcessLookupError):  # A thread has ended.

@@ -10,7 +10,7 @@ import unittest
 import urllib.parse
 from xml.etree import ElementTree
 
-from cluster import Cluster, freeze, padded_film, timed, wait_for
+from cluster import Cluster, padded_film, suspend, timed, wait_for
 from harness import Home
 from outputs import upnp
 from outputs.dlna_site import (TRACKS, DlnaTest, scanned_server, titles, write_flat_folder,
@@ -344,7 +344,7 @@ class Gateway(DlnaTest):
         tracks = server.find("Music", "Tracks").id
         url = server.browse(tracks).objects[0].url
         home = cluster.one("home")["pid"]
-        freeze(home)
+        suspend(home)
         stopped = time.monotonic()
         try:
             self.assertIn(server.request(url).status, (503, 504))
@@ -364,7 +364,7 @@ class Gateway(DlnaTest):
         tracks = server.find("Music", "Tracks").id
         pids = {each["role"]: each["pid"] for each in cluster.ready["processes"]}
         for role in "home", "gateway":
-            freeze(pids[role])
+            suspend(pids[role])
             self.addCleanup(os.kill, pids[role], signal.SIGCONT)
         # The list is stale after 10 s, and the request is there before the gateway can renew it.
         threading.Timer(10.2, os.kill, (pids["gateway"], signal.SIGCONT)).start()
