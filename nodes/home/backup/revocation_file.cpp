@@ -152,8 +152,8 @@ std::string copy_warning(const fs::path& data) {
   return fmt::format(
       "the data folder was moved or copied, and this computer cannot tell what was revoked since, "
       "so {}: look through `hearth login ls`, `hearth link ls`, `hearth app-password ls` and "
-      "`hearth person ls`, revoke again what is too much, then run `hearth backup confirm --data "
-      "'{}'` or remove the file `copied` there",
+      "`hearth person ls`, check the media folders, revoke again what is too much, then run "
+      "`hearth backup confirm --data '{}'` or remove the file `copied` there",
       state == CopyState::paused ? "logins, links and app passwords are paused"
                                  : "revoked logins, links and app passwords may work again",
       data.string());

@@ -187,7 +187,10 @@ struct RevocationRecord::State {
       HEARTH_TRY(asks_for_folders ? write_file(data / "first_run", std::string_view(), 0600)
                                   : Result<void>());
       HEARTH_TRY(write_with_spare_room(data / name, after, choices_spare));
-      logs::info("home.withdrawn", "a choice has lost what was withdrawn since", {{"file", name}});
+      logs::info("home.withdrawn",
+                 "this copy of the data folder had a folder or setting that you have withdrawn "
+                 "since, so it is left out",
+                 {{"file", name}});
       present = given_by(name, after);
       has_narrowed = true;
       ports.narrowed({name, before.value(), after});
