@@ -59,7 +59,11 @@ async function revoke({ id }: Link): Promise<void> {
 
 export const link: Scene = {
   check,
-  begin: () => Promise.resolve(void (shared = undefined)),
+  begin: () => {
+    shared = undefined;
+    seen = {};
+    return Promise.resolve();
+  },
   end: () => friend.page.goto("about:blank"),
   steps: {
     "A friend opens a new link": () =>
