@@ -32,8 +32,9 @@ def with_unknown_sound(work, *, has_other):
 
 
 def with_unknown_picture(work):
-    mp4 = make(work / "plain.mp4", [PICTURE]).read_bytes()
-    return mp4.replace(b"avc1", b"vvc1").replace(b"avcC", b"vvcC")
+    """Neither Debian 12 nor Debian 13 decodes AVS2."""
+    mkv = make(work / "plain.mkv", [PICTURE], "-c:v mpeg2video").read_bytes()
+    return mkv.replace(b"V_MPEG2", b"V_AVS2\0")
 
 
 def gopro(work, firmware, gps=None):

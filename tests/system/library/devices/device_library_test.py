@@ -27,7 +27,7 @@ def write_clips(folder, work):
     put(folder / "ipcm.mp4", device_films.with_ipcm(work))
     put(folder / "spatial.mov", device_films.with_unknown_sound(work, has_other=True))
     put(folder / "silent.mov", device_films.with_unknown_sound(work, has_other=False))
-    put(folder / "vvc.mp4", device_films.with_unknown_picture(work))
+    put(folder / "avs2.mkv", device_films.with_unknown_picture(work))
     make(folder / "pq.mov", [PICTURE], PQ)
     for name, firmware, gps in (("old", b"HD7.01", None), ("new", b"H22.01", None),
                                 ("local", b"H22.01", "191118200005"),
@@ -100,7 +100,7 @@ class DeviceLibraryTest(DeviceSite):
         self.assertEqual([each["codec_type"] for each in played], ["video"])
 
     def test_a_picture_that_cannot_be_decoded_is_named(self):
-        self.assertIn("picture (vvc)", self.plan(self.items["vvc.mp4"], 422)["detail"])
+        self.assertIn("picture (avs2)", self.plan(self.items["avs2.mkv"], 422)["detail"])
 
     def test_pcm_has_its_true_depth(self):
         sound = samples_of(self.played(self.items["ipcm.mp4"]))

@@ -10,15 +10,18 @@ from library.films.film_streams import BROWSER, playlist_urls
 
 
 def mean_colours(picture, columns=1, rows=1):
-    """The mean RGB in each cell of a grid. FFmpeg's scaler is far off at a few pixels."""
-    side = 32
-    pixels = decode(picture, f"-frames 1 -vf format=gbrp,scale={side * columns}:{side * rows}"
-                             ":flags=area+accurate_rnd -pix_fmt rgb24 -f rawvideo")
-    sums = [[0, 0, 0] for _ in range(columns * rows)]
-    for at, value in enumerate(pixels):
-        y, x = divmod(at // 3, side * columns)
-        sums[y // side * columns + x // side][at % 3] += value
-    return [tuple(round(each / side**2) for each in cell) for cell in sums]
+    """The mean RGB in each cell of a grid. FFmpeg's scaler is too far off to do the averaging."""
+    ppm = decode(picture, "-frames 1 -pix_fmt rgb24 -c:v ppm -f image2pipe")
+    _, size, _, pixels = ppm.split(b"\n", 3)
+    width, height = map(int, size.split())
+
+    def mean(column, row):
+        left, right = (3 * (edge * width // columns) for edge in (column, column + 1))
+        lines = range(row * height // rows, (row + 1) * height // rows)
+        cell = b"".join(pixels[3 * width * y + left:3 * width * y + right] for y in lines)
+        return tuple(round(3 * sum(cell[band::3]) / len(cell)) for band in range(3))
+
+    return [mean(column, row) for row in range(rows) for column in range(columns)]
 
 
 def local_time(item):
