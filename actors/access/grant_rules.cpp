@@ -186,9 +186,8 @@ Result<void> make_link(const CreateLink& command, const AccessContext& context, 
   }
   link.expires_at_ms = expiry_of(link, command.lifetime_s);
   link.place = command.gives_originals ? PlaceRule::shown : PlaceRule::hidden;
-  // With this flag, a gateway of 0.9 offers rendered photos, but no film to download.
-  link.hides_originals =
-      !command.gives_originals && (command.hides_originals || context.has_recordings(item.id));
+  // With this flag, the API names no URL of the link's file.
+  link.hides_originals = !command.gives_originals && context.has_recordings(item.id);
   link.item = item.id;
   link.extension = item.kind == ItemKind::container ? "" : item.extension;
   link.has_all_parts = !item.parts.empty() || item.details.film.part != 0;

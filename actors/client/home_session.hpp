@@ -67,8 +67,10 @@ class HomeSession {
   [[nodiscard]] bool is_cut_off() const {
     return up() && !is_in_lan() && health_.is_silent(peer_via_);
   }
-  /// Whether the session is up, with a home that lacks some of `link::feature_floor`.
-  [[nodiscard]] bool is_outdated() const { return peer_ && link::is_outdated(peer_->features); }
+  /// Whether the session is up, with a home that is too old to be asked.
+  [[nodiscard]] bool is_outdated() const {
+    return peer_ && link::is_outdated_home(peer_->features);
+  }
   /// The key of direct connections to the home. Zero while the session is down.
   [[nodiscard]] seal::DataKey direct_key() const {
     return peer_ ? seal::data_key(peer_->exported) : seal::DataKey{};

@@ -63,7 +63,6 @@ struct ApproveCode {
 struct CreateLink {
   ItemId item = {};
   std::uint32_t lifetime_s = 0;  ///< Zero: unlimited.
-  bool hides_originals = false;  ///< A home of 0.9 hides the place only if this is set.
   bool gives_originals = false;
   friend bool operator==(const CreateLink&, const CreateLink&) = default;
 };
@@ -84,7 +83,7 @@ struct ConfirmLink {
 };
 
 /// Decides whether a share with another account hides the place. The answer is one grant that has
-/// only the share's `place`. A home of 0.9 refuses the command as malformed.
+/// only the share's `place`.
 struct SetSharePlace {
   std::uint32_t share = 0;                ///< Its number in the account's chain.
   PlaceRule place = PlaceRule::unstated;  ///< Unstated: it stays as it is.

@@ -50,7 +50,6 @@ struct AccessWriter {
     name(create, GrantKind::link);
     wire.item = command.item;
     wire.lifetime_s = command.lifetime_s;
-    wire.hides_originals = command.hides_originals;
     wire.place = command.gives_originals ? PlaceRule::shown : PlaceRule::unstated;
   }
   void operator()(const SetSharePlace& command) const {
@@ -147,8 +146,7 @@ Result<AccessCommand> wire_creation(const ManageAccess& wire) {
       if (!wire.person.empty()) {
         return Error{ErrorCode::value_invalid, "a link belongs to no person"};
       }
-      return {CreateLink{wire.item, wire.lifetime_s, wire.hides_originals,
-                         wire.place == PlaceRule::shown}};
+      return {CreateLink{wire.item, wire.lifetime_s, wire.place == PlaceRule::shown}};
     case GrantKind::app_password: return {CreateAppPassword{wire.name, holder}};
     case GrantKind::invitation: return {CreateInvitation{holder}};
     case GrantKind::person: return {SetPerson{wire.person, wire.folders, wire.with_created}};

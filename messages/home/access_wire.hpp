@@ -46,7 +46,6 @@ struct ManageAccess {
   std::vector<ItemId> folders = {};
   bool with_created = false;
   std::uint32_t digest = 0;
-  bool hides_originals = false;
   PlaceRule place = PlaceRule::unstated;
   friend bool operator==(const ManageAccess&, const ManageAccess&) = default;
 };

@@ -61,7 +61,8 @@ struct ItemsPage {
   std::uint64_t revision = 0;
   /// With `ListOptions::lists_history`, the latest step first. `items` are those that they name.
   std::vector<HistoryStep> history = {};
-  bool is_formed = false;  ///< The question had a `ListForm`, and the home knows what that is.
+  /// The question had a `ListForm`. Without this, a gateway of 0.10 walks a flat list's folders.
+  bool is_formed = false;
   friend bool operator==(const ItemsPage&, const ItemsPage&) = default;
 };
 

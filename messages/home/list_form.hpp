@@ -14,8 +14,7 @@ namespace hearth::home {
 inline constexpr unsigned all_kinds = 2 * kind_bit(ItemKind::image) - 1;
 inline constexpr unsigned all_but_photos = all_kinds & ~kind_bit(ItemKind::image);
 
-/// ListForm asks for just the part of a list that a reader needs. A home of 0.9 ignores it and
-/// gives the plain list, which `ItemsPage::is_formed` shows.
+/// ListForm asks for just the part of a list that a reader needs.
 struct ListForm {
   unsigned kinds = all_kinds;  ///< A folder lists only the items with one of these `kind_bit`s.
   /// A folder lists all that is below it, by path. An unsorted series lists its episodes in the

@@ -138,7 +138,7 @@ struct ManageAccess $Codec.message {
   folders @12 :List(Data) $Codec.id("ItemId") $Codec.max("home::person_folders_max");
   withCreated @13 :Bool;
   digest @14 :UInt32;
-  hidesOriginals @15 :Bool;
+  obsolete15 @15 :Bool;
   place @16 :PlaceRule;
 }
 

@@ -128,6 +128,8 @@ class Generator:
         """Returns the statements of `write` and of `read` for a C++ struct."""
         writes, reads = [], []
         for field in node["struct"].get("fields", []):
+            if field["name"].startswith("obsolete"):
+                continue
             notes = self.notes(field)
             member = notes.get("member", snake_case(field["name"]))
             value = f"from.{member}"

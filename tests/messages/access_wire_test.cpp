@@ -19,7 +19,7 @@ std::vector<AccessCommand> draw_access_commands(DrawnFields& draw) {
   const GrantHolder holder{draw.text(), draw.ids(), draw.flag()};
   return {ListGrants{kind}, RevokeGrant{kind, draw.id(), draw.flag()}, CreateInvitation{holder},
           CreateAppPassword{draw.text(), holder}, ApproveCode{draw.text(), holder, draw.below(9)},
-          CreateLink{draw.id(), draw.below(9), draw.flag(), draw.flag()},
+          CreateLink{draw.id(), draw.below(9), draw.flag()},
           AmendLink{draw.id(), draw.text(), draw.below(9)}, ConfirmLink{draw.id(), draw.below(9)},
           SetPerson{draw.text(), draw.ids(), draw.flag()}, ErasePerson{draw.text()},
           AddTv{draw.text(), holder}, ListViewers{draw.id()}, AddViewer{draw.id()},
@@ -132,7 +132,6 @@ ManageAccess without_strays(const ManageAccess& wire) {
   keep(&ManageAccess::folders, has_holder);
   keep(&ManageAccess::with_created, has_holder || is({revoke}));
   keep(&ManageAccess::digest, is({confirm}));
-  keep(&ManageAccess::hides_originals, is_link);
   return kept;
 }
 

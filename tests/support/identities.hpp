@@ -13,6 +13,11 @@ namespace hearth::testing {
 inline constexpr std::uint64_t features_of_0_7 = 0x6731'FFFE;
 inline constexpr std::uint64_t features_of_0_8 = 0xE731'FFFE;
 
+/// What a home of the release 0.`minor`.0 announces, from 0.8 on.
+[[nodiscard]] constexpr std::uint64_t features_of_home(std::uint64_t minor) {
+  return features_of_0_8 | minor << 47U;
+}
+
 /// 32 times the same byte.
 [[nodiscard]] inline seal::SecretKey secret_of(std::uint8_t byte) {
   std::array<std::uint8_t, 32> bytes{};

@@ -38,16 +38,13 @@ class IndexSource final : public media::MediaSource {
   std::deque<std::pair<home::LibraryQuestion, media::Reply<home::LibraryAnswer>>> waiting;
   home::PersonalData personal;
   std::size_t items_read = 0;
-  bool has_only_plain_lists = false;  ///< It ignores a `ListForm`, as a home of 0.9 does.
 
  private:
   [[nodiscard]] Result<home::ItemsPage> page_for(const home::LibraryQuestion& question) const {
     home::LibraryView view(library.machine);
     view.set_account({}, personal);
     if (const auto* query = std::get_if<home::BrowseItems>(&question)) {
-      auto read = *query;
-      read.options.form = has_only_plain_lists ? home::ListForm{} : read.options.form;
-      return library.index.browse(read, view);
+      return library.index.browse(*query, view);
     }
     const auto* query = std::get_if<home::SearchItems>(&question);
     return query != nullptr ? library.index.search(*query, view)

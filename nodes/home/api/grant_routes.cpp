@@ -114,8 +114,7 @@ Result<AccessQuestion> read_link(const GrantRequest& asked) {
                                                    {"originals", JsonMember::Type::flag}}));
   HEARTH_TRY_VALUE(item, item_of(body.value("item", "")));
   HEARTH_TRY_VALUE(lifetime_s, read_lifetime(body, "a link"));
-  return AccessQuestion{home::CreateLink{item, lifetime_s, !body.value("originals", true),
-                                         body.value("originals", false)}};
+  return AccessQuestion{home::CreateLink{item, lifetime_s, body.value("originals", false)}};
 }
 
 Result<AccessQuestion> read_code(const GrantRequest& asked) {
@@ -183,7 +182,7 @@ Result<AccessQuestion> read_revocation(const GrantRequest& asked) {
 Result<AccessQuestion> read_confirmation(const GrantRequest& asked) {
   home::ConfirmLink command{asked.id};
   if (asked.request.body.find("\"check\"") == std::string::npos) {
-    return AccessQuestion{command};  // Programs written for 0.6.0 may send any body.
+    return AccessQuestion{command};  // The API's description allows other members here.
   }
   const auto body = json_body(asked.request, {{"check"}});
   if (!body) {
@@ -389,8 +388,8 @@ bool needs_holder(const AccessQuestion& question) {
   return question.is<home::CreateInvitation, home::ApproveCode, home::CreateAppPassword>();
 }
 
-/// A name that is missing must not give a child the owner's rights. This is checked here, because a
-/// gateway of 0.9 has no word for the owner, and a home of 0.9 adds a person whom it does not know.
+/// A name that is missing must not give a child the owner's rights. This is checked here, because
+/// the question has no field for "owner", and a remote home's refusal would not name the persons.
 Result<void> check_holder(const http::Request& request, const std::vector<home::Grant>& persons) {
   HEARTH_TRY_VALUE(body,
                    input::parse_json<nlohmann::json>(request.body.empty() ? "{}" : request.body));

@@ -187,7 +187,7 @@ void add_renditions(Json& json, const home::Item& item, const MediaUrls& urls) {
   if (media::has_archive(item)) {
     json["zipUrl"] = url(urls, {urls.home, item.id, home::StreamPart::media}, "") + "/archive.zip";
   }
-  // A home that names no file is of a version that makes no renditions.
+  // An imported entry that is missing may name no file.
   if (item.context.file_name.empty() ||
       (item.kind != home::ItemKind::audio && item.kind != home::ItemKind::video)) {
     return;

@@ -39,7 +39,7 @@ Result<ItemId> view_named(const std::string& typed) {
   return Error{ErrorCode::not_found, "there is no such view: use one of " + known};
 }
 
-/// The name for the view `resume` with `ListOptions::continues`, which every release can answer.
+/// The name for the view `resume` with `ListOptions::continues`.
 constexpr std::string_view continue_name = "continue";
 
 std::string view_name_in(const http::Query& query, const http::PathValues& values) {

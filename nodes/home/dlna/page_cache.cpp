@@ -38,8 +38,7 @@ void PageCache::read(const ListQuery& list, Span span, const media::Reply<Window
     return;
   }
   get(list, {0, 1}, [reply](const auto& page) {
-    reply(page ? Result<Window>(Window{{}, page.value()->total, page.value()->is_formed})
-               : page.error());
+    reply(page ? Result<Window>(Window{{}, page.value()->total}) : page.error());
   });
 }
 
@@ -61,7 +60,6 @@ void PageCache::read_rest(const ListQuery& list, Span rest, Window window,
             size == page_items && page->total > first ? (page->total - first - 1) / page_items : 0;
         found.runs.push_back({page, begin, begin + taken});
         found.total = page->total;
-        found.is_formed = page->is_formed;
         if (left == 0 || pages_after == 0) {
           reply(std::move(found));
         } else {
@@ -104,7 +102,6 @@ void PageCache::fetch(const ListQuery& list, Span span, const std::shared_ptr<Pa
         page->item_bytes += sizeof(home::Item) + home::encoded_bytes_max(items[i]);
       }
       page->total = answer.value()->total;
-      page->is_formed = answer.value()->is_formed;
       // A home cuts a page short if its items have very long tags.
       if (!items.empty() && page->items.size() < span.count && !answer.value()->next.empty()) {
         fetch(list, span, page);

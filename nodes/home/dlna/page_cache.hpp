@@ -32,7 +32,6 @@ struct Page {
   std::map<std::string, std::vector<std::string>> fragments = {};
   std::size_t item_bytes = 0;
   std::size_t fragment_bytes = 0;
-  bool is_formed = false;
 };
 
 struct PageRun {
@@ -53,7 +52,6 @@ struct Span {
 struct Window {
   std::vector<PageRun> runs = {};
   std::uint32_t total = 0;
-  bool is_formed = false;
 };
 
 /// PageCache holds the most recently used pages of lists, and reads ahead of its readers.

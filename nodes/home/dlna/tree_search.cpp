@@ -95,9 +95,7 @@ class TreeSearch : public std::enable_shared_from_this<TreeSearch> {
     const auto& list = lists_.front();
     const bool takes_all = list.all_match && !sorts_here_;
     const auto on_window = [self = shared_from_this(), takes_all](const Result<Window>& window) {
-      if (window && self->lists_.front().form.is_flat && !window.value().is_formed) {
-        self->walk_instead();
-      } else if (window) {
+      if (window) {
         takes_all ? self->take_all(window.value()) : self->examine(window.value());
       } else if (!self->skip_unknown_id(window.error())) {
         self->reply_(window.error());
@@ -178,14 +176,6 @@ class TreeSearch : public std::enable_shared_from_this<TreeSearch> {
       list.descends = list.words.empty();
     }
     lists_.push_back(std::move(list));
-  }
-
-  /// A home of 0.9 has no flat lists, so its folders are read one by one.
-  void walk_instead() {
-    auto& list = lists_.front();
-    list.form = {};
-    list.all_match = false;
-    list.descends = true;
   }
 
   bool skip_unknown_id(const Error& error) {

@@ -1,6 +1,5 @@
 #include "nodes/home/media/grant_source.hpp"
 
-#include "actors/access/hidden_place.hpp"
 #include "actors/access/rights.hpp"
 #include "messages/home/library_question.hpp"
 
@@ -25,18 +24,6 @@ std::optional<home::LibraryQuestion> within_link(home::LibraryQuestion question,
     return std::nullopt;
   }
   return question;
-}
-
-/// A home of 0.9 refuses the originals, but leaves their description to the gateway.
-Reply<home::LibraryAnswer> describing_rendered(Reply<home::LibraryAnswer> reply) {
-  return [done = std::move(reply)](Result<home::LibraryAnswer> answer) {
-    if (auto* page = answer ? std::get_if<home::ItemsPage>(&answer.value()) : nullptr) {
-      for (auto& item : page->items) {
-        home::describe_rendered(item, home::Withheld::all_but_songs);
-      }
-    }
-    done(answer);
-  };
 }
 
 /// A home that is merely slow has not withdrawn anything.
@@ -192,9 +179,7 @@ void GrantSource::ask(const NodeId& home, const home::LibraryQuestion& question,
   } else if (grant_.kind != home::GrantKind::link) {
     below_.ask_as(grant_.id, home, question, std::move(reply));
   } else if (const auto narrowed = within_link(question, grant_.id)) {
-    const bool is_of_0_9 = home::withheld_by(grant_) == home::Withheld::all_but_songs;
-    below_.ask(home, *narrowed,
-               is_of_0_9 ? describing_rendered(std::move(reply)) : std::move(reply));
+    below_.ask(home, *narrowed, std::move(reply));
   } else {
     refuse(ErrorCode::not_allowed);
   }

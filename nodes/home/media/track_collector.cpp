@@ -238,8 +238,7 @@ bool TrackCollector::has_enough() const {
   if (found >= home::playlist_items_max + (first_file_.is_zero() ? 0 : wish_.limit)) {
     return true;
   }
-  // If a series is read by seasons, the last one may have specials that are watched earlier.
-  if (!start_ || (lists_episodes(root_) && unvisited_.front().item.id != root_.id)) {
+  if (!start_) {
     return false;
   }
   const auto wanted = *start_ - kept_before(*start_, wish_.limit) + wish_.limit;

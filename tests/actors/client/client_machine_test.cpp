@@ -119,6 +119,20 @@ TEST_F(ClientMachineTest, AHomeBelowTheFloorIsAskedNothing) {
   }
 }
 
+TEST_F(ClientMachineTest, AHomeIsAskedFromRelease010On) {
+  open_session();
+  peer_up(attic, Role::home, 5, true, hearth::testing::features_of_home(9));
+  asks.clear();
+  ask_ui(1, AskHome{attic.id, home::BrowseItems{{}, {}, 10}});
+  EXPECT_FALSE(asked(home::BrowseItems::kind));
+  ASSERT_NE(answer_to(1), nullptr);
+  EXPECT_EQ(answer_to(1)->error().code, ErrorCode::home_outdated);
+
+  peer_up(attic, Role::home, 6, true, hearth::testing::features_of_home(10));
+  ask_ui(2, AskHome{attic.id, home::BrowseItems{{}, {}, 10}});
+  EXPECT_TRUE(asked(home::BrowseItems::kind));
+}
+
 TEST_F(ClientMachineTest, AChangeThatWouldLoseAFieldOnTheWayIsNotSent) {
   open_session();
   ask_ui(1, AskHome{attic.id, home::PersonalChange{.spares_links = true}});

@@ -41,14 +41,11 @@ class LongQueue : public ::testing::Test {
     return queued;
   }
 
-  /// Compares the queue with a window of the longest one, as an old home gives that.
+  /// Compares the queue with a window of the longest one.
   void expect_short_reading(const PlayWish& wish, std::size_t read_max) {
     const auto queued = queue_of(wish);
     EXPECT_LE(source_.items_read, read_max);
-    source_.has_only_plain_lists = true;
-    EXPECT_EQ(queue_of(wish), queued);
     const auto [all, index, is_cut] = queue_of(wish, home::playlist_items_max);
-    source_.has_only_plain_lists = false;
     ASSERT_FALSE(is_cut);
     const auto length = std::min(limit, all.size());
     const auto begin = std::min(index - std::min(index, limit / 4), all.size() - length);

@@ -127,8 +127,6 @@ TEST_F(SubsonicService, ADirectoryIsListedWithoutReadingItsPhotos) {
   EXPECT_EQ(source_->items_read, 3U);
   EXPECT_EQ(get("getIndexes")["indexes"]["index"].size(), 1U);
   EXPECT_EQ(source_->items_read, 2U);
-  source_->has_only_plain_lists = true;
-  EXPECT_EQ(get("getMusicDirectory", query), directory);
 }
 
 TEST_F(SubsonicService, GenresAreCountedWithoutReadingEveryTrack) {
