@@ -15,6 +15,11 @@ namespace hearth::home {
 /// rows that they changed, so a restart reads only rows and old events can be trimmed. A log that
 /// has a whole-catalogue snapshot or no rows is converted by its next append. The stored form is
 /// in docs/dev/formats/catalogue_rows.md.
+///
+/// After each append, the stored rows describe the catalogue as it is after the append's last
+/// event. At startup, call either `catch_up` or `recover`. If `catch_up` fails, it may have applied
+/// some events, so empty the catalogue before calling `recover`. Then call `record` for all new
+/// events, and store its appends in order, because the log counts their sequence numbers itself.
 class CatalogueLog {
  public:
   static constexpr storage::StreamId stream{1};

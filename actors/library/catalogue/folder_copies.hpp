@@ -14,6 +14,10 @@ namespace hearth::home {
 
 /// FolderCopies recognises a folder that moved to another disk, and so has a new inode, by where
 /// its children appear. It ignores playlist files, which a scan may report before their folder.
+///
+/// For each old folder it counts the children that were copied into each new folder, and the
+/// children that were deleted without a copy. So report all children with `note_move` or
+/// `note_deleted` before asking `copy_of` about their folder.
 class FolderCopies {
  public:
   /// Call it before `id` moves. If its `DiskState::key` (inode) changes, it counts as a copy.

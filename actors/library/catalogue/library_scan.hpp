@@ -27,6 +27,12 @@ struct ScanStep {
 /// `ScanStep::write` must apply at once. A "run" is one pass over all or part of one media folder,
 /// and each folder has at most one at a time. A "requested scan" (at start-up, on demand, or for
 /// new media folders) is a full run in every folder. Changes on disk cause runs, but no such scan.
+///
+/// A run begins with the command `StartScan`. The scanner answers through `take` with one
+/// `ScanWalked`, any number of `ScanBatch`es and one `ScanFinished`. Inputs for a run that has been
+/// abandoned are ignored. An item that the run does not find stays in the catalogue until
+/// `ScanFinished`, unless another item takes its path, because a later batch may show that the item
+/// has moved. Paths that change during a run wait in `Folder::pending` for the folder's next run.
 class LibraryScan {
  public:
   /// Starts a scan. If one is running, it may have missed recent changes, so another follows it.

@@ -10,6 +10,11 @@ namespace hearth::home {
 
 /// MissingPlaces tracks the paths in one media folder that are unmounted, unreadable, or empty with
 /// no deletion seen. Their items are marked unavailable instead of deleted, so they keep their ids.
+///
+/// For each run, call `widen` on its scope before it starts, `take` with its `ScanWalked`, and
+/// `publish` when it has finished. `take` must precede `MoveTracker::begin`, because it removes the
+/// unavailable items from `walked.absent`, so that they do not count as deleted. `set_hung` may
+/// come at any time, and needs a `publish` too.
 class MissingPlaces {
  public:
   /// Classifies the items that a scan of `scope` did not find: those under an unmounted, unreadable

@@ -18,9 +18,15 @@ namespace hearth::home {
 using WriteEvent = std::function<void(CatalogueEvent)>;
 
 /// MoveTracker decides whether a scanned file or folder is new, or a moved item that keeps its id
-/// (docs/dev/formats/catalogue.md). For each run (one scan of one media folder) call `begin`, then
-/// `identify` for each file or folder found, then `hand_over` with the `unclaimed` items, then
-/// `end`. Runs in several media folders may overlap. Its state is not persisted.
+/// (docs/dev/formats/catalogue.md). For each run (one scan of one media folder) it holds the items
+/// that have departed from their paths. Runs in several media folders may overlap, and a file in
+/// any run may claim a departed item's id, but only one file gets that id. The tracker also
+/// remembers the new items of the last hour, which may be copies whose originals are yet to be
+/// deleted. Its state is not persisted.
+///
+/// For each run call `begin`, then `identify` for each file or folder found, and `note_new` if its
+/// id is new. When the run has finished, call `hand_over` with the `unclaimed` items, and then
+/// `end`. To abandon a run, call `end` at once.
 class MoveTracker {
  public:
   /// Starts tracking a scan run. `walked.absent` must omit items whose drive is merely unreachable.

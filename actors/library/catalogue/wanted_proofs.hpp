@@ -14,6 +14,9 @@ namespace hearth::home {
 /// WantedProofs lists the files that need a "proof": a hash of the content without metadata, by
 /// which share links, albums and favourites recognise an edited file. Hashing is slow, so the
 /// scanner reads an unchanged file for it only if the file is listed here.
+///
+/// After `add`, call `take_due` and scan the paths that it returns. Call `flag` before every run. A
+/// file's path is due only once, but the file stays listed until `flag` sees that it has a proof.
 class WantedProofs {
  public:
   /// Requests a content hash for `files`, and a scan for each that was not requested before. If

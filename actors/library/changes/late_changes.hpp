@@ -11,6 +11,12 @@
 namespace hearth::home {
 
 /// ChangeOrder resolves one change against the account's earlier ones: the last writer wins.
+///
+/// The account has a stamp for each aspect of an item, with the time and the device of its last
+/// change. A change loses an aspect only if the change states when it was made, and another device
+/// has a later stamp on that aspect. Make one ChangeOrder for each change, call `admit`, and then
+/// `claim` for each file of a command on many files. The new stamps go into the event, so they
+/// count only once the event is applied.
 class ChangeOrder {
  public:
   /// Backdates `event` to when the device made the change. The arguments must outlive this object.

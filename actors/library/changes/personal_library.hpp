@@ -27,6 +27,12 @@ struct PersonalStep {
 /// moves when files change. It stores each account's marks (favourites, ratings, plays and resume
 /// positions), playlists and queue, and the metadata of the items that they refer to (known items).
 /// It does no I/O, and relies on its owner to report scans and persist its appends.
+///
+/// A replacement is found by the saved metadata of the old item, so that metadata must be saved
+/// before a scan removes the item. After `recover`, therefore call `begin` before each input from
+/// the scanner. Call `note` before each catalogue event is applied, and `touch` with the changed
+/// slots afterwards. Between scans, call `settle`, and then `advance` until it returns true. For a
+/// caller's change, call `meet` and `prepare` until they return true, and then `change`.
 class PersonalLibrary {
  public:
   [[nodiscard]] Result<void> recover(const storage::LogReader& log, const CatalogueStore& store);

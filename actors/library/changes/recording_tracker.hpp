@@ -19,7 +19,14 @@ struct Relinking {
 };
 
 /// RecordingTracker finds the item to which ratings, plays and playlist entries belong after files
-/// change. After a scan call `move_missing`, `review`, `follow` for each account, and `forget`.
+/// change. It holds the `KnownItems`, which say what each item was, and a `RecordingIndex` of the
+/// present files. It never changes an account's data: it returns the moves, and `Relinker` applies
+/// them.
+///
+/// Call `track` when personal data first refers to an item, and `note` during a scan. After the
+/// scan call `move_missing`, `review`, `follow` for each account, and `forget` for the items that
+/// are no longer used. `review` comes before `follow` because it gives the former content of an
+/// overwritten file an id of its own, for which `follow` then seeks a replacement.
 class RecordingTracker {
  public:
   [[nodiscard]] KnownItems& known() { return known_; }

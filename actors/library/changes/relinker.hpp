@@ -24,6 +24,15 @@ struct RelinkStep {
 /// change. After a scan it asks `RecordingTracker`, in small steps, where they now belong. It asks
 /// about changed items, containers, cue tracks, and files that are missing or that an account may
 /// not see. After startup or a large scan it asks about all items.
+///
+/// Each account that `meet` has named, and the owner, has a `Follower` with the folders that the
+/// account may see and the ids that are still to be checked. A replacement is sought only in those
+/// folders. The followers are not persisted, but every move of marks is an event in the
+/// `PersonalLog`.
+///
+/// During a scan, call `note` and `touch`. After the scan, call `settle`, then `advance` until it
+/// returns true, and then `forget_unused`. Before answering an account, call `meet` and then
+/// `follow_all`. After the account has changed its data, call `watch` and `release`.
 class Relinker {
  public:
   /// Saves deleted songs' and videos' metadata. Call it with each scan event before it is applied.

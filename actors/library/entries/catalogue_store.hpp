@@ -189,8 +189,14 @@ struct StoreChanges {
   std::vector<Slot> availability;  ///< The entries whose `is_unavailable` changed.
 };
 
-/// CatalogueStore holds the state of the catalogue compactly and decides nothing. Its writer calls
-/// `take_changes` after each step and hands the result to `CatalogueLog` and `CatalogueIndex`.
+/// CatalogueStore holds the state of the catalogue compactly and decides nothing. It has one entry
+/// for each file, folder and cue track, and records of deleted (gone) items and of rejected files.
+/// An entry keeps its slot until the entry is erased, even if it moves to another path. The next
+/// `put` may reuse an erased slot for another item, so whoever keeps slots must learn of every
+/// change.
+///
+/// For that purpose the store notes each write in a `StoreChanges`. Its writer calls `take_changes`
+/// after each step and hands the result to `CatalogueLog` and `CatalogueIndex`.
 class CatalogueStore {
  public:
   /// Adds the entry, or replaces the one with the same id in its slot, and returns the slot. Paths

@@ -21,6 +21,11 @@ namespace hearth::home {
 enum class FolderOrder : char { name = 'n', track = 't', time = 'd' };
 
 /// FolderFacts caches each folder's child count, picture, order and shots, for one `LibraryScope`.
+///
+/// The facts of a folder are computed from its children on first use, and stay cached until the
+/// folder or a child changes. So `touch` must be called for every changed entry before the next
+/// query. It drops the facts of the entry, of its parent, and of the folder that the entry has
+/// left. Calling `advance` is optional.
 class FolderFacts {
  public:
   struct Portraits {

@@ -50,8 +50,13 @@ struct LibraryGroup {
 };
 
 /// LibraryGroups sorts the files that one user may see into albums, artists, genres, months,
-/// seasons and series. `update` at once refreshes `group_of`, `files` and album ids. All else, such
-/// as titles and artists' albums, is valid only once `summarise` has reduced `backlog` to zero.
+/// seasons and series. A file is in at most one group, which is an album, a month or a season.
+/// Artists, genres and series hold those groups instead of files.
+///
+/// A change takes two calls. `update` at once refreshes `group_of`, `files` and album ids, and
+/// marks the affected groups as stale. `summarise` then refreshes the stale groups, and frees the
+/// slots of empty groups for reuse. All else, such as titles and artists' albums, is valid only
+/// once `summarise` has reduced `backlog` to zero.
 class LibraryGroups {
  public:
   /// `whole` holds the groups of the entire library, and must outlive this object. If an album is

@@ -42,6 +42,13 @@ struct ScopeLists {
 
 /// ScopeIndex holds all that is derived from one scope, the part of the library that a user may
 /// see. It indexes no entry outside the scope, so no album, count, picture or revision reveals one.
+///
+/// Fill a new index by `load`, by an `update` of all slots, or by calling `catch_up` until it
+/// returns true. Call `update` after every change of the store, even during `catch_up`. `update` at
+/// once decides which entries are in the scope, and to which film and album each file belongs. It
+/// defers the details of groups, their search texts and the time zones until `groups`,
+/// `group_texts` or `zones` is called. These three calls may touch the cached lists, so make them
+/// before reading a list.
 class ScopeIndex {
  public:
   ScopeIndex(LibraryScope scope, HomeZone zone)

@@ -49,6 +49,10 @@ using Refs = std::vector<Ref>;
 [[nodiscard]] Refs refs_to(Ref::Table table, const std::vector<Slot>& slots);
 [[nodiscard]] Refs refs_below(Ref::Table table, std::size_t count);
 
+/// ListSource defines a list by functions, and holds no items. The functions may refer to the
+/// objects of one request, so each request makes a new source, and only the `SortedList` is cached.
+/// A full build tests only the `candidates`, but an update tests any touched item. So that both
+/// give the same list, `candidates` must return every item that `contains` accepts.
 struct ListSource {
   std::function<Refs()> candidates;
   /// Whether an item belongs in the list. It must handle any `Ref`, even a deleted item's. If it is
@@ -70,9 +74,14 @@ struct ListTotals {
   std::int64_t added_at_ms = 0;  ///< Of the newest file.
 };
 
-/// SortedList caches the order of a list's items, but not their sort keys. It sorts on first use.
-/// Later it re-inserts only the items reported to `touch`, or sorts again if there are many. Every
-/// call must pass a `ListSource` that defines the same list.
+/// SortedList caches the members of one list and their order, but not their sort keys. Every call
+/// must pass a `ListSource` that defines that same list. The list is built on first use. From then
+/// on, the cached members are correct except for the items in `touched_`. So the owner must call
+/// `touch` for every item that may have joined the list, left it or got another sort key.
+///
+/// `members` and `sorted` first remove the touched items and insert them again, or rebuild the list
+/// if very many items were touched. Both do all outstanding work at once. To spread that work over
+/// several steps, call `advance` until it returns true before reading the list.
 class SortedList {
  public:
   /// Records that the item `ref` may have joined or left the list, or have a new sort key.

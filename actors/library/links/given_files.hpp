@@ -67,7 +67,13 @@ void give_files(const CatalogueStore& store, const std::vector<Slot>& files, std
 [[nodiscard]] std::vector<Slot> files_shown(Ref root, const Grant& link, const LibraryItems& items);
 
 /// Arrivals collects the files whose content one scan has found under a new id, or in place of
-/// other content. Call `note` during the scan, and the other methods after it, on a fixed store.
+/// other content, and the hashes of the content that the scan has removed. A file joins a share
+/// link through `admit` only if no other present or deleted file is known to have its fingerprint,
+/// so a mere copy of a private file never joins.
+///
+/// Call `note` for each event of the scan. After the scan, call `admit` for each link, and then the
+/// other methods. The first `admit` caches slots, so from then on the store must not change. The
+/// next scan needs a new Arrivals.
 class Arrivals {
  public:
   /// Notes any content that `event` adds, overwrites or removes. Call it before `store` is updated.

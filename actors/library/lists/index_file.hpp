@@ -25,6 +25,11 @@ struct PersonalPart {
 /// IndexFile spares the home from decoding and indexing the whole catalogue at startup. The file is
 /// a cache: it is used only if it is complete, the same build wrote it, and the log can be replayed
 /// from its position. See docs/dev/formats/catalogue_rows.md.
+///
+/// The file holds the catalogue and its index as they were at one position of the log. Its
+/// `PersonalPart` is loaded only if neither the catalogue nor the personal data has changed since.
+/// Call `recover` once at startup, and `save` at shutdown. A crash before `save` loses nothing,
+/// because the log has every change.
 class IndexFile {
  public:
   explicit IndexFile(IndexPort port) : port_(std::move(port)) {}

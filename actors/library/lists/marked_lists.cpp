@@ -14,21 +14,25 @@ namespace hearth::home {
 
 namespace {
 
-/// Returns an item's sort value in the list `view`, highest first, or zero if it is not listed.
+/// Returns the number by which the list `view` sorts an item with these `marks`, highest first.
+/// Zero means that the item is not in the list.
 std::int64_t mark_rank(View view, const PersonalMarks& marks) {
   switch (view) {
     case View::favourites:
     case View::favourite_albums: return marks.favourite_at_ms;
     case View::most_played:
     case View::most_played_albums: return marks.play_count;
+    // A play may have no date. Adding 1 keeps its album in the list.
     case View::played_albums: return marks.play_count == 0 ? 0 : marks.played_at_ms + 1;
-    case View::rated: return marks.is_rated ? 1 : 0;
+    case View::rated: return marks.is_rated ? 1 : 0;  // `rated_source` sorts by the stars.
     case View::rated_albums: return marks.rating;
     case View::resume: return marks.position_ms == 0 ? 0 : marks.played_at_ms;
     default: return marks.played_at_ms;
   }
 }
 
+/// Finds the item that stands for the marked `id` in the list `view`. A deleted item is found only
+/// in an export, or if it is a media file and the favourites are to show missing files.
 std::optional<Ref> find_marked(const LibraryItems& items, const ItemId& id, View view,
                                Missing missing) {
   const auto gone = missing == Missing::hidden ? std::nullopt : items.find_missing(id);
@@ -38,10 +42,12 @@ std::optional<Ref> find_marked(const LibraryItems& items, const ItemId& id, View
   return is_listed ? gone : items.find(id);
 }
 
-/// Whether a list such as favourites may hold `ref`, which may refer to an item that is now gone.
+/// Whether `ref` still refers to an item that the list `view` may hold, whatever its marks are. Of
+/// the files that share the marks of a film, only the file that represents the film may be listed.
 bool is_markable(const LibraryItems& items, Ref ref, View view, Missing missing) {
   switch (ref.table()) {
     case Ref::Table::entries: return items.index().has(ref) && listed_for_marks(items, ref) == ref;
+    // A group that has become empty leaves an unused slot, whose collection is `folder`.
     case Ref::Table::groups: return items.groups().at(ref.slot()).collection != Collection::folder;
     case Ref::Table::playlists:
       // No check is needed: a change of playlists drops every cached list that holds a playlist.
@@ -55,8 +61,11 @@ bool is_markable(const LibraryItems& items, Ref ref, View view, Missing missing)
   return false;
 }
 
+/// Defines a list of the items whose `mark_rank` is not zero. The candidates come from the ids that
+/// the account has marked, so building the list does not read the whole library.
 ListSource marks_source(const LibraryItems& items, View view, Missing missing) {
-  const auto& groups = items.groups();  // First, as regrouping can invalidate cached lists.
+  // Updating the groups touches cached lists, so it must happen before this list is read.
+  const auto& groups = items.groups();
   const auto candidates = [&items, &groups, view, missing] {
     Refs refs;
     for (const auto& [id, marks] : items.view().personal().marks()) {
@@ -77,7 +86,8 @@ ListSource marks_source(const LibraryItems& items, View view, Missing missing) {
       return false;
     }
     auto marks = items.marks(ref);
-    // An export finds resume positions in the history, and they outlast its clearing.
+    // The history omits what was played before "Clear history". But an export reads the resume
+    // positions from this list, so an item with a position stays in an export.
     if (view == View::history && (missing != Missing::exported || marks.position_ms == 0)) {
       marks.played_at_ms = shown_play_time(items.view().personal(), marks.played_at_ms);
     }
@@ -89,6 +99,7 @@ ListSource marks_source(const LibraryItems& items, View view, Missing missing) {
   return {candidates, contains, key_of};
 }
 
+/// Adds to `refs` the files that have a rating in their tags, and none from the caller.
 Refs with_rated_by_tags(const LibraryItems& items, Refs refs) {
   for (const auto ref : refs_below(Ref::Table::entries, items.store().slot_count())) {
     if (items.store().at(ref.slot()).rating != 0 && !items.marks(ref).is_rated) {
@@ -116,12 +127,15 @@ ListSource rated_source(const LibraryItems& items, Missing missing) {
   return source;
 }
 
+/// Defines a list of albums. An album's favourite flag and rating are marks on the album itself,
+/// but its plays include the plays of its tracks.
 ListSource marked_albums_source(const LibraryItems& items, View view) {
   const auto marks_of = [&items, view](Ref album) {
     auto marks = items.marks(album);
     if (view == View::played_albums || view == View::most_played_albums) {
       add_plays_of_tracks(items, album.slot(), marks);
     }
+    // After "Clear history", an album counts as recently played only once it is played again.
     if (view == View::played_albums && marks.played_at_ms == 0 &&
         history_cleared_at(items.view().personal()) != 0) {
       marks.play_count = 0;
@@ -159,7 +173,7 @@ ListSource marked_source(const LibraryItems& items, View view, Missing missing) 
 }
 
 OpenList kept_list(const LibraryItems& items, std::string_view name, ListSource source) {
-  static_cast<void>(items.groups());
+  static_cast<void>(items.groups());  // As in `marks_source`, the groups are updated first.
   auto whole_name = to_text(items.view().account()).append(name);
   auto cached = items.index().lists().marked.get(whole_name);
   return {std::move(source), std::move(cached), std::move(whole_name)};

@@ -19,6 +19,12 @@ namespace hearth::home {
 /// steps (`advance`), and again after a change of what its rules read. A playlist file has one
 /// result per reader, because it uses the reader's ratings and plays. A reader sees only those of a
 /// result's songs that they may access.
+///
+/// A result is reused only while its rules, its author's folders, the catalogue and the personal
+/// data that it reads are unchanged. Rules that depend on the time also expire each hour. There is
+/// one exception: in a large library, a change of files ends neither a running pass nor a result
+/// that is under two seconds old. Call `touch` after each change of the catalogue. To answer a
+/// request, call `advance` until it returns true, and then `songs`.
 class SmartLists {
  public:
   struct Facts {

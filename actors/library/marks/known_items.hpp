@@ -8,7 +8,13 @@
 namespace hearth::home {
 
 /// KnownItems keeps the last metadata of each item that personal data refers to, even after its
-/// file is deleted. It is stored as rows of the log, which the caller collects with `take_rows`.
+/// file is deleted. That metadata shows the item as missing, and identifies a file that replaces
+/// it. The items are in a `CatalogueStore` of their own, so an item has the same id as in the
+/// catalogue, but not the same slot. The `parent` of an album or other container is here the file
+/// by which the container is found again.
+///
+/// Each item is stored as one row of the log. Call `recover` first. `put` and `erase` change only
+/// the memory, so the caller must then collect the changed rows with `take_rows` and store them.
 class KnownItems {
  public:
   /// The cost of one `put`, including the write of its row, in units of a `WorkBudget`.

@@ -15,6 +15,11 @@ namespace hearth::home {
 
 /// PersonalData holds one account's playlists, queue and marks (favourites, ratings, positions). It
 /// stores item ids. Which of those items the account may see is decided when they are listed.
+///
+/// The data changes only through `apply`, which reads nothing but the event and the data itself. So
+/// replaying the logged events on a `snapshot` reproduces the data. For a caller's change, ask
+/// `has_applied` to detect a retry, then `check` the event, and then pass it to `PersonalLog::add`,
+/// which calls `apply`.
 class PersonalData {
  public:
   PersonalData() = default;

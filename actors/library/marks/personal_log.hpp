@@ -13,6 +13,11 @@ namespace hearth::home {
 
 /// PersonalLog keeps the `PersonalData` of every account in the stream "personal". The home's owner
 /// has account id zero, so their data carries over when a standalone home joins a cluster.
+///
+/// The data in memory is always the stored snapshot, plus the stored records after it, plus the
+/// records that wait for `take_append`. Call `recover` once. Then call `add` for each event, and
+/// `take_append` before the step ends. Store every append that has records or rows, in order,
+/// because `stamp` already covers it.
 class PersonalLog {
  public:
   static constexpr storage::StreamId stream{3};

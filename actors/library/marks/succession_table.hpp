@@ -13,6 +13,11 @@ namespace hearth::home {
 /// SuccessionTable records how an account's marks (ratings, plays and so on) moved from old files
 /// to their replacements (heirs), so that a move can be undone. A move has a higher revision number
 /// than the move that it continues, so a chain of moves has no cycle.
+///
+/// An old item has at most one record, and `put` keeps the index from heirs to old items in step
+/// with the records. Above `successions_max` records the older half is dropped, and those moves can
+/// no longer be undone. `put` and `rename` invalidate the pointers that `find` and `to` have
+/// returned.
 class SuccessionTable {
  public:
   /// Records that ratings, plays and so on moved from an old item to its replacements (heirs). This

@@ -15,7 +15,8 @@ namespace hearth::home {
 
 namespace {
 
-/// So many songs can leave a full playlist before the library has to be read again.
+/// A result keeps this many matches beyond the end of the playlist. They replace the songs that
+/// `amend` takes out, and the whole library is read again only when they are used up.
 constexpr std::size_t smart_spare_songs = 64;
 
 ListSource all_songs(const IndexedView& items) {
@@ -119,6 +120,7 @@ std::optional<SmartResult> SmartPass::amend(const IndexedView& items, SmartResul
     const auto slot = store.find(id);
     return leading_key(song_at(slot)) + source.key({Ref::Table::entries, slot});
   };
+  // Take the touched songs out, and insert those that still match at their new places.
   auto& songs = result.songs;
   songs.insert(songs.end(), result.spare.begin(), result.spare.end());
   std::erase_if(songs, [&touched](const ItemId& id) { return touched.contains(id); });
@@ -128,7 +130,8 @@ std::optional<SmartResult> SmartPass::amend(const IndexedView& items, SmartResul
     if (const auto slot = store.find(id);
         slot != no_slot && admits(song_at(slot), source, result)) {
       const auto place = std::ranges::lower_bound(songs, key_of(id), {}, key_of);
-      // Behind the last song that is known, unknown ones may come first.
+      // If the song sorts after all kept songs, a match that was not kept may come before it. Its
+      // place is then unknown, so it is not kept either.
       if (place != songs.end() || !result.has_more) {
         songs.insert(place, id);
       }
@@ -138,6 +141,7 @@ std::optional<SmartResult> SmartPass::amend(const IndexedView& items, SmartResul
   if (songs.size() < listed && result.has_more) {
     return std::nullopt;
   }
+  // With a limit, only the first `listed` songs are members, and the spare songs are not.
   for (std::size_t place = 0; rules_.limit != 0 && place < songs.size(); ++place) {
     result.members[store.find(songs[place])] = place < listed;
   }
@@ -145,7 +149,7 @@ std::optional<SmartResult> SmartPass::amend(const IndexedView& items, SmartResul
   songs.resize(std::min(songs.size(), kept_max_));
   const auto end = songs.begin() + static_cast<std::ptrdiff_t>(std::min(songs.size(), listed));
   result.spare.assign(end, songs.end());
-  songs = std::vector(songs.begin(), end);  // A copy has no unused capacity.
+  songs = std::vector(songs.begin(), end);  // Unlike `resize`, this frees the unused capacity.
   return result;
 }
 
@@ -235,6 +239,8 @@ bool SmartPass::passes_number(const SmartRule& rule, const SmartSong& song) cons
   return (*value >= rule.low && *value <= rule.high) != rule.is_negated;
 }
 
+/// Returns the song's values of a text field, without case and accents. They are folded again only
+/// if the field differs from that of the previous song.
 const std::vector<std::string>& SmartPass::folded(std::size_t field, const SmartSong& song) {
   auto& last = folded_[field];
   if (std::exchange(last.slot, song.slot) == song.slot) {
@@ -255,6 +261,7 @@ const std::vector<std::string>& SmartPass::folded(std::size_t field, const Smart
   return last.values;
 }
 
+/// Returns the start of the song's sort key, which the rules define. The key of its path follows.
 std::string SmartPass::leading_key(const SmartSong& song) const {
   std::string key;
   for (const auto& [field, is_descending] : rules_.sort) {
@@ -292,6 +299,8 @@ std::size_t SmartPass::share_of(std::size_t matches) const {
                                    : std::max<std::size_t>(matches * rules_.limit_percent / 100, 1);
 }
 
+/// Moves the song that sorts last from the heap to the result. The rest of the heap sorts before
+/// that song, so the size of the rest is its position among all matches.
 void SmartPass::take_last() {
   std::ranges::pop_heap(first_, {}, &Candidate::key);
   const auto place = first_.size() - 1;

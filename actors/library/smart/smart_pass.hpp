@@ -17,13 +17,19 @@
 
 namespace hearth::home {
 
+/// SmartResult holds the songs of a smart playlist in two forms: `songs` is the list that a caller
+/// sees, and `members` answers the "in playlist" rules of other playlists. If the rules allow
+/// `SmartPass::amend`, then `songs` followed by `spare` is always the beginning of the sorted
+/// matches, without a gap.
 struct SmartResult {
   std::vector<ItemId> songs;  ///< The first `playlist_items_max` songs, in order.
-  std::vector<bool> members;  ///< By catalogue index: is the song in the playlist? Not truncated.
-  std::vector<bool> unasked_books = {};  ///< Likewise: left out only because it is an audiobook.
+  std::vector<bool> members;  ///< By slot, whether the playlist has the song, even beyond `songs`.
+  /// By slot, whether the file passes the rules but is left out, because it is an audiobook and no
+  /// rule asks for it. No such file is recorded if the playlist has a limit.
+  std::vector<bool> unasked_books = {};
   /// The matches that follow `songs`, and move up when `amend` takes a song out.
   std::vector<ItemId> spare = {};
-  bool has_more = false;  ///< Further matches follow `spare`.
+  bool has_more = false;  ///< Further matches may follow `spare`.
 
   [[nodiscard]] bool has(Slot slot, bool with_unasked_books) const {
     return (slot < members.size() && members[slot]) ||
@@ -31,8 +37,17 @@ struct SmartResult {
   }
 };
 
-/// SmartPass applies a smart playlist's rules to the songs of a library, in steps between which the
-/// library may change. `rules` must outlive it.
+/// SmartPass evaluates the rules of one smart playlist once, in steps of limited work. The pass has
+/// two phases. The first phase tests each slot of the catalogue against the rules. Throughout that
+/// phase, the heap `first_` holds those of the matches so far that sort first, and at most
+/// `kept_max_` of them, so the pass keeps no sort key for the other matches. The second phase
+/// empties the heap into the result, from the last song to the first.
+///
+/// Call `advance` until it returns a result, and then discard the pass. The library may change
+/// between two calls. The pass reads no slot twice, so the caller must decide whether the result is
+/// still current. If only the marks of a few songs have changed since an earlier result, and
+/// `can_amend` is true, call `amend` first, and call `advance` only if `amend` returns nothing.
+/// `rules` must outlive the pass.
 class SmartPass {
  public:
   /// Returns whether a playlist that `SmartRules::references[reference]` names contains the song.
@@ -44,10 +59,12 @@ class SmartPass {
   /// Works within `budget` on `items`, the author's library. Only the last step returns the result.
   [[nodiscard]] std::optional<SmartResult> advance(const IndexedView& items, WorkBudget& budget);
 
-  /// Whether the marks of one song can change nothing but that song's place in the result.
+  /// Whether `amend` works for `rules`. The rules must read marks, but no song's match or sort key
+  /// may depend on another song's marks. The playlist must also fit in `songs`, if it has a limit,
+  /// and have no offset or percentage.
   [[nodiscard]] static bool can_amend(const SmartRules& rules);
-  /// Returns what `advance` would, given the result from before the marks of `touched` changed.
-  /// Returns nothing if too few spare songs are left. Call it only before `advance`.
+  /// Updates an earlier `result` after the marks of the items `touched` have changed, by testing
+  /// only those items again. Returns nothing if too few spare songs are left to fill the playlist.
   [[nodiscard]] std::optional<SmartResult> amend(const IndexedView& items, SmartResult result,
                                                  const std::set<ItemId>& touched,
                                                  WorkBudget& budget);
@@ -72,7 +89,9 @@ class SmartPass {
   [[nodiscard]] bool asks_for_book(const SmartRule& rule, const SmartSong& book);
   [[nodiscard]] bool passes_number(const SmartRule& rule, const SmartSong& song) const;
   [[nodiscard]] const std::vector<std::string>& folded(std::size_t field, const SmartSong& song);
-  /// Whether the song matches. It notes in `result` what holds whatever the song's place is.
+  /// Returns whether the song matches the rules, and sets its bits in `members` and
+  /// `unasked_books`. With a limit, both bits are false here, because membership then depends on
+  /// the order.
   [[nodiscard]] bool admits(const SmartSong& song, const ListSource& source, SmartResult& result);
   [[nodiscard]] std::string leading_key(const SmartSong& song) const;
   void offer(const SmartSong& song, const ListSource& source);
@@ -82,9 +101,9 @@ class SmartPass {
   const SmartRules& rules_;
   IsNamed is_named_;
   double now_ms_;
-  std::uint64_t seed_;  ///< Seeds random sorting. It lasts a day, so that pages and syncs agree.
-  std::size_t kept_max_;
-  Slot next_ = 0;
+  std::uint64_t seed_;    ///< Seeds random sorting. It lasts a day, so that pages and syncs agree.
+  std::size_t kept_max_;  ///< The offset, plus the most songs to list, plus the spare songs.
+  Slot next_ = 0;         ///< The next slot that the first phase tests.
   bool has_read_all_ = false;
   std::size_t matches_ = 0;
   std::vector<Candidate> first_;  ///< A max-heap of up to `kept_max_` songs that sort first.
