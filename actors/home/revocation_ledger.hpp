@@ -17,10 +17,17 @@ namespace hearth::home {
 class GrantLog;
 class LibraryMachine;
 
-/// RevocationLedger has the node record what a home takes away, and repeats it in a log that lacks
-/// it: one that was restored, copied back, or could not be written. Each stream has a row for each
-/// revocation that it has applied. A revocation takes effect in its own step, and only its answer
-/// waits for the record. Call `recover`, and then the `repeat` functions.
+/// RevocationLedger keeps a revocation in force even if the home's log loses it, as a log does that
+/// was restored, copied back, or could not be written. The node keeps a record of revocations
+/// outside the log. The ledger holds a copy of that record, and the answers that wait for the node
+/// to write it. For each subject, the log has a row with the time of the last revocation that the
+/// log has applied. A recorded revocation whose row is missing or older is due, and `repeat`
+/// applies it again.
+///
+/// At startup, call `recover` and then `repeat`. For each question, call `note` if the question has
+/// succeeded, and then always `send` or `send_nothing`. A revocation takes effect in its own step,
+/// and only its answer waits for the record. When the node sends `RevocationsRecorded`, call `take`
+/// and then `repeat` again.
 class RevocationLedger {
  public:
   using Appends = std::vector<storage::Append>;
@@ -29,8 +36,9 @@ class RevocationLedger {
   explicit RevocationLedger(RevocationPort port) : port_(std::move(port)) {}
 
   [[nodiscard]] Result<void> recover(const storage::LogReader& log);
-  /// Ends and limits the grants. It gives nothing, so that a record cannot let anybody in. Without
-  /// a `library`, it passes over the persons who have some folders both in the log and the record.
+  /// Ends or limits the grants whose revocations are due. It never gives access, so a record cannot
+  /// let anybody in. Without a `library` it cannot compare folders, so a person keeps their folders
+  /// if both the log and the record name some.
   void repeat_in(GrantLog& grants, const LibraryMachine* library, Appends& appends) const;
   /// Repeats everything but the revocations of devices, for which call `lacks_devices` first.
   void repeat(GrantLog& grants, LibraryMachine& library, Effects<HomeCommand>& effects);
@@ -56,9 +64,9 @@ class RevocationLedger {
   Revocations merge(const Revocations& other, Appends& appends);
 
   RevocationPort port_;
-  Revocations due_;  ///< Those that the log lacks.
+  Revocations due_;  ///< The recorded revocations that the log has not applied.
   std::uint64_t id_last_ = 0;
-  std::uint64_t id_for_answer_ = 0;  ///< From `note` until `send`.
+  std::uint64_t id_for_answer_ = 0;  ///< The command that the next answer must wait for, or 0.
   std::map<std::uint64_t, Answer> held_;
 };
 

@@ -17,8 +17,13 @@ namespace hearth::backup {
 /// The names of what the choice `file` gives with this `text`, which is empty for a missing file.
 [[nodiscard]] std::set<std::string> given_by(const std::string& file, const std::string& text);
 
-/// ChoiceLimit is the most that one choice may give. Whatever was given before `at_ms`, and is not
-/// in `given`, has been withdrawn.
+/// ChoiceLimit is the most that one choice may give. It holds the name of each thing that is given,
+/// with the time since when, and the time `at_ms` of the last withdrawal. Whatever was given before
+/// `at_ms`, and is not in `given`, has been withdrawn. So withdrawn things need no list of their
+/// own.
+///
+/// Call `change` whenever the owner saves the choice. To apply the limit to an older copy of the
+/// choice, `merge` the limits from all files first, and then call `narrowed`.
 struct ChoiceLimit {
   std::int64_t at_ms = 0;                          ///< Of the last withdrawal. Zero: none is known.
   std::map<std::string, std::int64_t> given = {};  ///< With the time since when.

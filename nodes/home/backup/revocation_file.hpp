@@ -19,6 +19,10 @@ namespace hearth::backup {
 inline constexpr const char* revocations_file = "revocations";
 inline constexpr std::size_t revocations_bytes_max = std::size_t{16} << 20U;
 
+/// RevocationFile is the content of one file `revocations`: the latest revocation of each subject,
+/// and the limit of each choice. It holds no credential and no path, and applying it can only take
+/// access away. Any of a home's files may be the newest for some subject, so `merge` all that can
+/// be read before calling `narrow`.
 struct RevocationFile {
   NodeId home = {};  ///< Zero in a file of release 0.10.
   home::Revocations entries = {};

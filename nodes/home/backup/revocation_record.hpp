@@ -13,9 +13,15 @@
 namespace hearth::backup {
 
 /// RevocationRecord keeps the files `revocations` of a running home: in its data folder, the state
-/// folder and the backup folder. Each has a thread of its own, so a disk that hangs holds up no
-/// other. It records the machine's revocations and every saved choice, and takes from the choices
-/// what any of the files knows to be withdrawn. It is the health check "original".
+/// folder and the backup folder. It holds one `RevocationFile` in memory, into which it merges
+/// those files, the machine's revocations and every saved choice. Each folder has a thread that
+/// writes the file from that copy, so a disk that hangs holds up no other. If a file shows that a
+/// choice gives something that was withdrawn, the choice is narrowed before the new limit is
+/// stored. The record is also the health check "original".
+///
+/// Call `start`, then `port` once to make the machine, then `record` for each of the machine's
+/// commands, and finally `stop`. `Ports::tell` answers a command when the write in the data folder
+/// has ended, and the writes in the other two folders have ended or have had two more seconds.
 class RevocationRecord final : public cli::HealthSource {
  public:
   /// Any thread calls these, until `stop` has returned. They must not block.
