@@ -127,12 +127,6 @@ RosterMachine::Effects RosterMachine::step(const Delivered& request, Instant /*n
   if (request.role == Role::directory) {
     answer.known = edges_of(state_);
   }
-  for (const auto& node : nodes_.nodes) {
-    const auto load = state_.loads.find(node.id());
-    if (node.role == Role::super_peer && load != state_.loads.end() && !load->second.is_draining) {
-      ++answer.open_super_peers;
-    }
-  }
   out.replies.push_back({*request.reply_to, pack(answer_header(header.value()), answer)});
   if (!is_known_edge && request.role == Role::client) {
     return out;

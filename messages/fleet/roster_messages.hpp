@@ -45,7 +45,7 @@ struct ServerLoad {
   std::string release = {};
   std::string host = {};          ///< The name of an edge's machine.
   bool exports = false;           ///< Of a directory: its newest export is not overdue.
-  bool keeps_restarting = false;  ///< Its check `restarts` fails. Since release 0.9.
+  bool keeps_restarting = false;  ///< Its check `restarts` fails.
   friend bool operator==(const ServerLoad&, const ServerLoad&) = default;
 };
 
@@ -60,11 +60,9 @@ struct ReportServer {
 
 struct ServerReported {
   static constexpr MessageKind kind{603};
-  Bytes permit = {};      ///< For an edge, if the operator has signed it a new one here.
-  KnownEdges known = {};  ///< For a directory.
-  /// Connected and not drained. Only release 0.8 reads it.
-  std::uint32_t open_super_peers = 0;
-  std::uint64_t term = 0;  ///< A Raft term that the directory has reached. Up to release 0.8: 0.
+  Bytes permit = {};       ///< For an edge, if the operator has signed it a new one here.
+  KnownEdges known = {};   ///< For a directory.
+  std::uint64_t term = 0;  ///< A Raft term that the directory has reached.
   friend bool operator==(const ServerReported&, const ServerReported&) = default;
 };
 

@@ -70,6 +70,6 @@ struct ReportServer $Codec.message {
 struct ServerReported $Codec.message {
   permit @0 :Data $Codec.max("limits::ticket_bytes_max");
   known @1 :KnownEdges;
-  openSuperPeers @2 :UInt32;
+  obsolete2 @2 :UInt32;
   term @3 :UInt64;
 }

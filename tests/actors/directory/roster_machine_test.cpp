@@ -116,10 +116,9 @@ TEST_F(Roster, ForgetsAnEdgeThatHasLeftOnPurposeUntilItReturns) {
   EXPECT_FALSE(one.state.edges.at(an_edge.id).is_forgotten) << "this time it has crashed";
 }
 
-TEST_F(Roster, TellsHowManySuperPeersTakeHomes) {
+TEST_F(Roster, KeepsTheLatestLoadOfAServer) {
   Server super_peer{relay, Role::super_peer};
   super_peer.report_to(one);
-  EXPECT_EQ(edge.report_to(one).open_super_peers, 1U);
   super_peer.facts.own.load = {.is_draining = true,
                                .fails_users = true,
                                .release = "0.8.0",
@@ -127,7 +126,6 @@ TEST_F(Roster, TellsHowManySuperPeersTakeHomes) {
                                .keeps_restarting = true};
   super_peer.report_to(one);
   EXPECT_EQ(one.state.loads.at(relay.id), super_peer.facts.own.load);
-  EXPECT_EQ(edge.report_to(one).open_super_peers, 0U);
 }
 
 TEST_F(Roster, ANewDirectoryLearnsTheEdgesFromTheOthers) {
