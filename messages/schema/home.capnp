@@ -172,7 +172,7 @@ struct StreamRequest $Codec.message {
   credit @5 :UInt64;  # Plain bytes that the home may send before the next grant.
   rendition @6 :Library.Rendition;
   within @7 :List(Data) $Codec.id("ItemId") $Codec.max("home::within_max");
-  offersGcm @8 :Bool;  # The home may answer in AES-256-GCM. Earlier homes skip this.
+  offersGcm @8 :Bool;  # The home may answer in AES-256-GCM.
 }
 
 struct StreamHeader $Codec.message $Codec.handWritten {
@@ -181,7 +181,7 @@ struct StreamHeader $Codec.message $Codec.handWritten {
   size @2 :UInt64;    # Bytes of the whole file.
   offset @3 :UInt64;  # Of the first byte that follows.
   mime @4 :Text;
-  isUnavailable @5 :Bool;  # Refines the error `item_gone`, which earlier gateways understand.
+  isUnavailable @5 :Bool;  # Refines the error `item_gone`.
 }
 
 # ---- small objects on the session: docs/dev/formats/small_objects.md ----

@@ -19,7 +19,7 @@ struct UsageBill {
 
 struct ReportUsage $Codec.message {
   bill @0 :UsageBill;
-  mayWait @1 :Bool;  # The group need not count it now. Older directories count it anyway.
+  mayWait @1 :Bool;  # The group need not count it now.
 }
 
 enum QuotaOrder {

@@ -104,7 +104,7 @@ struct EntryWriter {
     return of_marks(change.is<HideSeries>() ? HistoryKind::hide : HistoryKind::unhide);
   }
 
-  /// The app of release 0.6 sends `RestoreProgress` to undo "mark as watched".
+  /// A caller of the API sends `RestoreProgress` to undo "mark as watched".
   HistoryEntry operator()(const RestoreProgress& /*command*/) const {
     auto entry = of_marks(HistoryKind::watched);
     entry.step.is_undo = true;

@@ -115,7 +115,7 @@ std::optional<Item> extended_playlist(const ImportPlaylist& wanted, const Import
   Item answer;
   answer.id = playlist_of(*event);
   answer.title = part.view.personal().playlists().at(answer.id).name;
-  answer.collection = Collection::view;  // Earlier gateways count any other item as missing.
+  answer.collection = Collection::view;  // A gateway of 0.10 counts any other as missing.
   return answer;
 }
 

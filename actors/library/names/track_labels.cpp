@@ -47,7 +47,7 @@ Subtitle track_labelled(std::string_view label) {
   for (std::string word; words >> word;) {
     word.erase(0, word.find_first_not_of('-'));
     const auto lower = ascii_lower(word);
-    // These flags also go into the title, because an older gateway shows only a track's title.
+    // These flags also go into the title, which the catalogue stores and the API shows.
     if (lower == "forced" || lower == "sdh") {
       title.append(word).append(" ");
     }

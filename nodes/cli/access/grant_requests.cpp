@@ -51,20 +51,18 @@ bool can_ask_user(const GrantCall& call) {
   return !call.options.json && ::isatty(STDIN_FILENO) == 1;
 }
 
-Result<Json> post_for_person(const GrantCall& call, const std::string& home, const char* tail,
-                             Json body) {
+/// "owner" is sent even if it is false, so that a gateway that lacks the rule refuses the request.
+Json with_holder(const GrantCall& call, Json body) {
+  body["owner"] = call.flags.is_for_owner;
   if (call.flags.person) {
-    HEARTH_TRY(find_person(call, home, *call.flags.person));  // A gateway of 0.9 names nobody.
     body["person"] = *call.flags.person;
-  } else if (call.flags.is_for_owner) {
-    body["owner"] = true;
   }
-  return post_with_word(call.api, grants_path(call, home) + tail, std::move(body), "owner");
+  return body;
 }
 
 Result<Json> post_to_home(const GrantCall& call, const char* tail, const Json& body) {
-  const auto home = choose_home(call.api, call.options.home);
-  return home ? post_for_person(call, home.value(), tail, body) : home.error();
+  HEARTH_TRY_VALUE(home, choose_home(call.api, call.options.home));
+  return call.api.send("POST", grants_path(call, home) + tail, with_holder(call, body));
 }
 
 /// Without a public URL, the URL is that of the gateway or home that the command talks to.
@@ -80,7 +78,7 @@ Result<Json> create_grant(const GrantCall& call, const std::string& home, const 
                    "running gateway or home with --to for a URL that works only there"};
     }
   }
-  auto created = post_for_person(call, home, "", body);
+  auto created = call.api.send("POST", grants_path(call, home), body);
   if (created && !created.value().contains("publicUrl")) {
     fmt::print(stderr,
                "The home has no public address, so this URL is {}. To reach the home from "
@@ -198,7 +196,7 @@ Result<Json> set_person(const GrantCall& call, bool is_new) {
   if (call.flags.is_same_person) {
     body["samePerson"] = true;
   }
-  HEARTH_TRY_VALUE(person, post_with_word(call.api, grants_path(call, home), body, "samePerson"));
+  HEARTH_TRY_VALUE(person, call.api.send("POST", grants_path(call, home), body));
   return with_folder_paths(call, home, std::move(person));
 }
 
@@ -249,17 +247,6 @@ Result<Json> revoke(const GrantCall& call, Json grant) {
 }
 
 }  // namespace
-
-Result<Json> post_with_word(const ApiClient& api, const std::string& path, Json body,
-                            const char* word) {
-  auto answer = api.send("POST", path, body);
-  if (answer ||
-      !answer.error().detail.starts_with(fmt::format("\"{}\" in the body is not known", word))) {
-    return answer;
-  }
-  body.erase(word);
-  return api.send("POST", path, body);
-}
 
 Result<Json> folder_ids(const ApiClient& api, const std::string& home,
                         const std::vector<std::string>& typed) {
@@ -314,14 +301,6 @@ static Result<Json> body_with_lifetime(const GrantCall& call) {
   return body;
 }
 
-static bool may_hold_photos(const Json& item) {
-  const auto kind = text_at(item, "kind");
-  const auto collection = text_at(item, "collection");
-  const auto role = text_at(item, "role");
-  return kind == "image" || role == "clip" || role == "motion" ||
-         (kind == "container" && (collection.empty() || collection.starts_with("playlist")));
-}
-
 Result<Json> create_link(const GrantCall& call) {
   auto body = body_with_lifetime(call);
   if (!body) {
@@ -335,12 +314,18 @@ Result<Json> create_link(const GrantCall& call) {
     return Error{ErrorCode::value_invalid, "name the file, folder, album or playlist to share"};
   }
   body.value()["item"] = found.value().item;
-  // A home of 0.9 hides the place only if it is asked to, and then gives no film to download.
-  const auto item = call.api.get("/homes/" + found.value().home + "/items/" + found.value().item);
-  if (call.flags.gives_originals || !item || may_hold_photos(item.value())) {
-    body.value()["originals"] = call.flags.gives_originals;
+  if (call.flags.gives_originals) {
+    body.value()["originals"] = true;
   }
-  return create_grant(call, found.value().home, body.value());
+  const auto& home = found.value().home;
+  HEARTH_TRY_VALUE(link, create_grant(call, home, body.value()));
+  // Only a link that hides the place has "originals". An outdated program has another default.
+  if (link.contains("originals") == call.flags.gives_originals) {
+    HEARTH_TRY(call.api.send("DELETE",
+                             grants_path(call, home) + '/' + percent_encoded(text_at(link, "id"))));
+    return Error{ErrorCode::home_outdated, outdated_api};
+  }
+  return link;
 }
 
 Result<Json> create_app_password(const GrantCall& call) {
@@ -350,7 +335,7 @@ Result<Json> create_app_password(const GrantCall& call) {
   const auto name = call.flags.words.empty() ? "App" : typed_words(call);
   HEARTH_TRY(check_new_name(name));
   HEARTH_TRY_VALUE(home, choose_home(call.api, call.options.home));
-  return create_grant(call, home, {{"name", name}});
+  return create_grant(call, home, with_holder(call, {{"name", name}}));
 }
 
 Result<Json> invite_browser(const GrantCall& call) {

@@ -50,11 +50,6 @@ struct GrantCall {
 [[nodiscard]] Result<Json> invite_browser(const GrantCall& call);
 [[nodiscard]] Result<Json> approve_code(const GrantCall& call);
 
-/// Posts `body`, in which a true `word` asks for more than the default. A gateway or home of 0.9
-/// does not know the word, but gives that much unasked, so it gets the body without it.
-[[nodiscard]] Result<Json> post_with_word(const ApiClient& api, const std::string& path, Json body,
-                                          const char* word);
-
 /// The item ids of folders that are typed as ids, paths in the library or paths on the home's disk.
 [[nodiscard]] Result<Json> folder_ids(const ApiClient& api, const std::string& home,
                                       const std::vector<std::string>& typed);

@@ -162,8 +162,8 @@ FolderNames name_folders(HomesSession& session, const std::vector<client::HomeVi
 
 const char* place_line(std::optional<bool> originals) {
   if (!originals) {
-    return "place     not confirmed: a home of 0.9 always gives the originals, and one that is "
-           "offline needs this command again\n";
+    return "place     not confirmed: an offline home needs this command again, and an outdated "
+           "one gives the originals until you upgrade it\n";
   }
   return *originals ? "place     shown: photos and clips go out as their files\n"
                     : "place     hidden; --originals gives photos and clips as their files\n";

@@ -84,7 +84,7 @@ Result<Json> approve_household_tv(const ApiClient& api, const ScreenFlags& flags
   if (flags.is_same_person) {
     body["samePerson"] = true;
   }
-  return post_with_word(api, "/screens", std::move(body), "everything");
+  return api.send("POST", "/screens", body);
 }
 
 Result<Json> approve_screen(const ApiClient& api, const ScreenFlags& flags) {

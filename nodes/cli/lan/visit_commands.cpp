@@ -1,4 +1,3 @@
-#include "nodes/cli/access/grant_requests.hpp"
 #include "nodes/cli/lan/commands.hpp"
 #include "nodes/cli/lan/item_lookup.hpp"
 #include "nodes/cli/lan/lan_command.hpp"
@@ -66,10 +65,6 @@ Result<Json> start_visit(const ApiClient& api, const VisitFlags& flags) {
   if (!seconds) {
     return seconds.error();
   }
-  if (flags.folders.empty() && !flags.has_everything) {  // A gateway of 0.9 would show everything.
-    return Error{ErrorCode::value_invalid,
-                 "name the folders that the visit shows, or show all your homes with --everything"};
-  }
   auto homes = flags.folders.empty() ? Json::object() : api.get("/homes");
   if (!homes) {
     return homes;
@@ -83,15 +78,13 @@ Result<Json> start_visit(const ApiClient& api, const VisitFlags& flags) {
     const auto& [home, item] = found.value();
     folders.push_back(item.empty() ? home : fmt::format("{}:{}", home, item));
   }
-  Json body{{"folders", folders},
-            {"seconds", seconds.value()},
-            {"interface", flags.interface},
-            {"name", flags.name},
-            {"allow", flags.devices}};
-  if (flags.has_everything) {
-    body["everything"] = true;
-  }
-  return post_with_word(api, "/visit", std::move(body), "everything");
+  return api.send("POST", "/visit",
+                  {{"folders", folders},
+                   {"everything", flags.has_everything},
+                   {"seconds", seconds.value()},
+                   {"interface", flags.interface},
+                   {"name", flags.name},
+                   {"allow", flags.devices}});
 }
 
 Result<Json> allow_devices(const ApiClient& api, const VisitFlags& flags) {

@@ -104,7 +104,8 @@ Result<void> check_suspension(const directory::Subscriber& subscriber) {
   return {};
 }
 
-/// Any member may come to lead, and one of an earlier release would tell devices of a closing.
+/// Any member may come to lead, and one of an earlier release would tell devices of a closing. The
+/// link cannot refuse it, because directories of 0.8 to 0.10 announce the same features.
 Result<void> check_members(const SupportSession& session) {
   HEARTH_TRY_VALUE(surveys, session.client.survey_all());
   for (const auto& survey : surveys) {

@@ -29,7 +29,7 @@ class HomesSession final {
                                                       Millis budget);
 
   /// Tells the home of a share whether that gives the originals, or only asks if `originals` is
-  /// empty. Returns what holds now, or nothing if the home is offline or of release 0.9.
+  /// empty. Returns what holds now, or nothing if the home is offline or outdated.
   [[nodiscard]] std::optional<bool> choose_originals(const NodeId& home, std::uint64_t share,
                                                      std::optional<bool> originals, Millis budget);
 

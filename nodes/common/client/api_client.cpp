@@ -94,7 +94,12 @@ Result<Json> ApiClient::send(const char* method, const std::string& path,
   }
   const auto& [head, body] = answer.value();
   if (head.status / 100 != 2) {
-    return error_of_problem(head.status, body);
+    auto error = error_of_problem(head.status, body);
+    // Commands send only members that this release knows.
+    if (error.detail.contains("in the body is not known")) {
+      error.detail = outdated_api;
+    }
+    return error;
   }
   if (!head.unrecorded.empty()) {
     write_stderr(fmt::format(

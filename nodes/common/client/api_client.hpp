@@ -20,6 +20,9 @@ using Json = nlohmann::ordered_json;
 [[nodiscard]] bool flag_at(const Json& json, const char* name);
 [[nodiscard]] Json list_at(const Json& json, const char* name);
 
+inline constexpr const char* outdated_api =
+    "the running gateway or home is older than this command: upgrade it, and restart it";
+
 class ApiClient {
  public:
   explicit ApiClient(Connection connection) : connection_(std::move(connection)) {}

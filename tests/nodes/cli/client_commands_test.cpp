@@ -178,6 +178,14 @@ TEST_F(ClientCommands, ErrorsKeepTheirMeaning) {
   EXPECT_EQ(printed_.text(), "");
 }
 
+TEST_F(ClientCommands, AGatewayThatLacksAMemberOfTheBodyMustBeUpgraded) {
+  const auto home = choose_home(*api_, "").value();
+  const auto made = api_->send("POST", "/homes/" + home + "/app-passwords",
+                               {{"name", "Phone"}, {"ofALaterRelease", false}});
+  ASSERT_FALSE(made);
+  EXPECT_EQ(made.error().detail, outdated_api);
+}
+
 TEST_F(ClientCommands, GetWritesAWholeFile) {
   ASSERT_EQ(get_code(), ErrorCode::none);
   EXPECT_TRUE(written(film().content));

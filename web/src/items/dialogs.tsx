@@ -247,11 +247,6 @@ function NewLink({ item, reach, photos, onCreated }: NewLinkProps) {
       {photos && (
         <p class="about">{t("The selected photos are kept as an album, under Photos › Albums.")}</p>
       )}
-      {link && hides && link.originals !== false && (
-        <p class="problem" role="alert">
-          {t("This home is too old to hide the place, so the link gives the originals.")}
-        </p>
-      )}
       {link ? (
         <LinkDetails link={link} />
       ) : (

@@ -55,7 +55,7 @@ function ShareEntry({ share, household, reload }: PanelProps & { share: Share })
 const outcomeOf = (originals: boolean | undefined, { name }: OtherAccount) =>
   originals === undefined
     ? t(
-        "It is shared, but the home has not confirmed your choice for photos. A home of release 0.9 always gives the originals.",
+        "It is shared, but the home has not confirmed your choice for photos. An outdated home gives the originals until you upgrade it.",
       )
     : t("{name} sees it now.", { name });
 
