@@ -70,6 +70,7 @@ hearth_test(nodes_support IN nodes_common
     nodes/common/support/order_socket_test.cpp nodes/common/support/resolver_test.cpp
     nodes/common/support/runtime_socket_test.cpp nodes/common/support/input_file_test.cpp
     nodes/common/support/input_text_test.cpp nodes/common/support/worker_queue_test.cpp
+    nodes/common/support/blocking_pool_test.cpp
   LINKS hearth::input hearth::node_support)
 hearth_test(nodes_cli IN nodes_cluster
   SOURCES

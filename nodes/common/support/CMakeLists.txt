@@ -13,7 +13,7 @@ hearth_layer(node_support FOLDER nodes/common/support
     network/address.cpp network/order_socket.cpp network/public_address.cpp network/resolver.cpp
     network/runtime_socket.cpp network/trusted_roots.cpp network/tunnel_routes.cpp
     program/companion_program.cpp program/descriptors.cpp program/exit_code.cpp
-    program/ready_pipe.cpp program/stop_signals.cpp
+    program/ready_pipe.cpp program/stop_signals.cpp program/blocking_pool.cpp
     text/account_line.cpp text/endpoint_text.cpp text/gzip.cpp text/json_text.cpp text/quantity.cpp
     text/terminal.cpp text/time_text.cpp text/typed_duration.cpp
   HEADERS
@@ -30,6 +30,7 @@ hearth_layer(node_support FOLDER nodes/common/support
     network/tunnel_routes.hpp
     program/companion_program.hpp program/descriptors.hpp program/exit_code.hpp
     program/ready_pipe.hpp program/stop_signals.hpp program/version.hpp program/worker_queue.hpp
+    program/blocking_pool.hpp program/mailbox.hpp
     text/account_line.hpp text/endpoint_text.hpp text/gzip.hpp text/json_text.hpp text/quantity.hpp
     text/terminal.hpp text/time_text.hpp text/tolerant_json.hpp text/typed_duration.hpp
   PUBLIC hearth::input_bounds hearth::messages

@@ -1,10 +1,10 @@
 #include "nodes/home/local/content_opener.hpp"
 
 #include "nodes/common/http/event_loop.hpp"
+#include "nodes/common/support/program/mailbox.hpp"
 #include "nodes/home/local/activity.hpp"
 #include "nodes/home/local/extractor.hpp"
 #include "nodes/home/local/file_content.hpp"
-#include "nodes/home/local/mailbox.hpp"
 #include "nodes/home/local/music_opener.hpp"
 #include "nodes/home/local/transcode_content.hpp"
 #include "nodes/home/media/encoding.hpp"

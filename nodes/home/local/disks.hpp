@@ -2,7 +2,7 @@
 
 #include "actors/library/entries/stream_source.hpp"
 #include "messages/base/error.hpp"
-#include "nodes/home/local/blocking_pool.hpp"
+#include "nodes/common/support/program/blocking_pool.hpp"
 
 #include <map>
 #include <mutex>

@@ -3,8 +3,8 @@
 #include "actors/home/home_ports.hpp"
 #include "nodes/common/http/event_loop.hpp"
 #include "nodes/common/support/files/unique_fd.hpp"
+#include "nodes/common/support/program/mailbox.hpp"
 #include "nodes/home/local/content_opener.hpp"
-#include "nodes/home/local/mailbox.hpp"
 #include "nodes/home/media/media_source.hpp"
 
 #include <cstdint>

@@ -1,6 +1,6 @@
 #include "nodes/home/local/object_reader.hpp"
 
-#include "nodes/home/local/mailbox.hpp"
+#include "nodes/common/support/program/mailbox.hpp"
 
 #include <atomic>
 #include <chrono>

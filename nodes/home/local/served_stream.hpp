@@ -4,8 +4,8 @@
 #include "actors/home/home_ports.hpp"
 #include "actors/home/stream_sender_machine.hpp"
 #include "nodes/common/link/data_pool.hpp"
+#include "nodes/common/support/program/mailbox.hpp"
 #include "nodes/home/local/content_opener.hpp"
-#include "nodes/home/local/mailbox.hpp"
 
 #include <array>
 #include <boost/asio/io_context.hpp>

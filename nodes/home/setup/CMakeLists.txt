@@ -3,7 +3,7 @@ set(embedded common.conf hearth-home.service.in)
 list(TRANSFORM embedded PREPEND "${CMAKE_SOURCE_DIR}/deploy/systemd/")
 
 hearth_layer(node_setup FOLDER nodes/home/setup
-  SOURCES autostart.cpp disk_reader.cpp folder_picker.cpp home_setup.cpp setup_routes.cpp
+  SOURCES autostart.cpp folder_picker.cpp home_setup.cpp setup_routes.cpp
     backup_routes.cpp folder_answers.cpp health_routes.cpp manage_routes.cpp import_route.cpp
     held_input.cpp program_watch.cpp upkeep.cpp dlna_routes.cpp
   HEADERS autostart.hpp disk_reader.hpp folder_picker.hpp home_setup.hpp setup_routes.hpp

@@ -1,4 +1,4 @@
-#include "nodes/home/local/blocking_pool.hpp"
+#include "nodes/common/support/program/blocking_pool.hpp"
 
 #include "nodes/common/support/monitoring/logging.hpp"
 
@@ -13,11 +13,9 @@
 #include <thread>
 #include <utility>
 
-namespace hearth::home {
+namespace hearth {
 
 struct BlockingPool::State {
-  static constexpr std::chrono::seconds idle_max{10};
-
   struct Queued {
     Task task;
     Instant since;
@@ -32,7 +30,7 @@ struct BlockingPool::State {
   Task next() {
     std::unique_lock lock(mutex);
     ++idle;
-    work.wait_for(lock, idle_max, [this] { return is_retired || !lines.empty(); });
+    work.wait_for(lock, idle_max, [this] { return idle_max == Millis{0} || !lines.empty(); });
     --idle;
     if (lines.empty()) {
       --serving;
@@ -51,11 +49,14 @@ struct BlockingPool::State {
   }
 
   void run() {
-    sigset_t all;
-    ::sigfillset(&all);
-    ::pthread_sigmask(SIG_BLOCK, &all, nullptr);
+    sigset_t blocked;
+    ::sigfillset(&blocked);
+    for (const int fault : {SIGABRT, SIGBUS, SIGFPE, SIGILL, SIGSEGV, SIGSYS, SIGTRAP}) {
+      ::sigdelset(&blocked, fault);  // A host's crash handler must still see these.
+    }
+    ::pthread_sigmask(SIG_BLOCK, &blocked, nullptr);
     std::any kept;
-    while (const auto task = next()) {
+    while (auto task = next()) {
       task(kept);
     }
     kept.reset();
@@ -73,14 +74,16 @@ struct BlockingPool::State {
   std::size_t alive = 0;
   std::size_t serving = 0;  ///< Threads that will look at the queue again.
   std::size_t idle = 0;
-  bool is_retired = false;
+  Millis idle_max{0};
 };
 
-BlockingPool::BlockingPool(std::size_t threads_max) : state_(std::make_shared<State>()) {
+BlockingPool::BlockingPool(std::size_t threads_max, Millis idle_max)
+    : state_(std::make_shared<State>()) {
   state_->threads_max = threads_max;
+  state_->idle_max = idle_max;
 }
 
-void BlockingPool::post(Task task, std::uint64_t asker, std::weak_ptr<const void> order) const {
+bool BlockingPool::post(Task task, std::uint64_t asker, std::weak_ptr<const void> order) const {
   const auto state = state_;  // The task may destroy this handle before the call returns.
   std::unique_lock lock(state->mutex);
   auto line = std::ranges::find(state->lines, asker, &State::Line::asker);
@@ -94,13 +97,15 @@ void BlockingPool::post(Task task, std::uint64_t asker, std::weak_ptr<const void
       std::thread([state] { state->run(); }).detach();
       ++state->serving;
       ++state->alive;
-    } catch (const std::system_error&) {  // The task stays queued, and the next one tries again.
+    } catch (const std::system_error&) {
       logs::warning("content.no_thread",
-                    "cannot start a thread to read media: raise the limit on tasks");
+                    "cannot start a thread to read a disk: raise the limit on tasks");
+      return false;
     }
   }
   lock.unlock();
   state->work.notify_one();
+  return true;
 }
 
 bool BlockingPool::is_behind_by(std::size_t tasks, std::uint64_t asker) const {
@@ -112,9 +117,9 @@ bool BlockingPool::is_behind_by(std::size_t tasks, std::uint64_t asker) const {
 
 void BlockingPool::retire(Instant deadline) const {
   std::unique_lock lock(state_->mutex);
-  state_->is_retired = true;
+  state_->idle_max = Millis{0};
   state_->work.notify_all();
   state_->ended.wait_until(lock, deadline, [this] { return state_->alive == 0; });
 }
 
-}  // namespace hearth::home
+}  // namespace hearth

@@ -6,7 +6,7 @@
 #include <type_traits>
 #include <utility>
 
-namespace hearth::home {
+namespace hearth {
 
 /// Mailbox carries results to their owner's thread from threads that may outlive the owner, such as
 /// one that waits for a hung disk. Copies share their state. After `close`, tasks are dropped.
@@ -49,4 +49,4 @@ class Mailbox {
   std::shared_ptr<State> state_ = std::make_shared<State>();
 };
 
-}  // namespace hearth::home
+}  // namespace hearth
