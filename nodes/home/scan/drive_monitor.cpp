@@ -1,6 +1,7 @@
 #include "nodes/home/scan/drive_monitor.hpp"
 
 #include "nodes/common/support/files/unique_fd.hpp"
+#include "nodes/common/support/program/blocking_pool.hpp"
 
 #include <algorithm>
 #include <atomic>
@@ -11,8 +12,6 @@
 #include <mutex>
 #include <poll.h>
 #include <sys/vfs.h>
-#include <system_error>
-#include <thread>
 #include <utility>
 #include <vector>
 
@@ -26,23 +25,23 @@ constexpr Millis drive_hung_after{20'000};
 constexpr Millis drive_probe_period{1000};
 /// For each media folder. Every probe of a hung drive costs a thread, and so do the next.
 constexpr std::size_t monitored_drives_max = 256;
-constexpr long probes_of_one_drive_max = 64;
+constexpr std::size_t probes_of_one_drive_max = 64;
 
 /// Sets `has_answered` once the drive at `path` answers, unless nobody else holds that any more.
-void probe_drive(const std::string& path, const std::shared_ptr<std::atomic<bool>>& has_answered) {
-  try {
-    std::thread([path, has_answered] {
-      // A slow error is the timeout of a soft mount, and no sign of life.
-      struct statfs system {};
-      for (bool is_over = *has_answered; !is_over;) {
-        const auto begun = std::chrono::steady_clock::now();
-        is_over = ::statfs(path.c_str(), &system) == 0 || *has_answered ||
-                  has_answered.use_count() == 1 ||
-                  std::chrono::steady_clock::now() - begun < drive_probe_period;
-      }
-      *has_answered = true;
-    }).detach();
-  } catch (const std::system_error&) {
+void probe_drive(const BlockingPool& pool, const std::string& path,
+                 const std::shared_ptr<std::atomic<bool>>& has_answered) {
+  auto probe = [path, has_answered](std::any& /*kept*/) {
+    // A slow error is the timeout of a soft mount, and no sign of life.
+    struct statfs system {};
+    for (bool is_over = *has_answered; !is_over;) {
+      const auto begun = std::chrono::steady_clock::now();
+      is_over = ::statfs(path.c_str(), &system) == 0 || *has_answered ||
+                has_answered.use_count() == 1 ||
+                std::chrono::steady_clock::now() - begun < drive_probe_period;
+    }
+    *has_answered = true;
+  };
+  if (!pool.post(std::move(probe))) {
     *has_answered = true;  // The lack of threads says nothing about the drive.
   }
 }
@@ -58,6 +57,7 @@ struct DriveMonitor::State {
     std::shared_ptr<std::atomic<bool>> has_answered = std::make_shared<std::atomic<bool>>(true);
     Millis since_probe = drive_probe_period;
     std::uint64_t mount_changes = 0;  ///< As counted at the last probe.
+    BlockingPool probes{probes_of_one_drive_max, Millis{0}};
   };
   struct Use {
     std::string file;
@@ -77,14 +77,14 @@ struct DriveMonitor::State {
         std::exchange(drive.mount_changes, mount_changes) != mount_changes;
     if (!*drive.has_answered) {
       // A probe stays stuck in a share that was detached, so a new mount needs a new one.
-      if (has_mounts_changed && drive.has_answered.use_count() <= probes_of_one_drive_max) {
-        probe_drive(path, drive.has_answered);
+      if (has_mounts_changed && !drive.probes.is_behind_by(1)) {
+        probe_drive(drive.probes, path, drive.has_answered);
       }
       return drive.since_probe >= drive_hung_after;
     }
     if (drive.since_probe >= drive_probe_period && (is_scan_blocked || is_awaited(path))) {
       drive = {std::make_shared<std::atomic<bool>>(false), Millis{0}, mount_changes};
-      probe_drive(path, drive.has_answered);
+      probe_drive(drive.probes, path, drive.has_answered);
     }
     return false;
   }

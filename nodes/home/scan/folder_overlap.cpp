@@ -1,12 +1,12 @@
 #include "nodes/home/scan/folder_overlap.hpp"
 
 #include "actors/library/entries/scan_scope.hpp"
+#include "nodes/common/support/program/blocking_pool.hpp"
 #include "nodes/common/support/text/time_text.hpp"
 #include "nodes/home/scan/folder_listing.hpp"
 
 #include <algorithm>
 #include <future>
-#include <thread>
 #include <utility>
 #include <variant>
 
@@ -22,15 +22,6 @@ struct ResolvedFolder {
   std::string name;
   std::string real;  ///< Without symlinks, and with a final slash.
 };
-
-/// Unlike that of `std::async`, the future does not wait for a thread that hangs.
-template <class Work>
-auto start_detached_task(Work work) {
-  std::packaged_task<std::invoke_result_t<Work>()> task(std::move(work));
-  auto result = task.get_future();
-  std::thread(std::move(task)).detach();
-  return result;
-}
 
 /// Whether a scan of `root` lists its folder `below`. An owner gets back what other programs hide
 /// by adding its folder, so this is false if a rule hides any kind of file there.
@@ -83,13 +74,16 @@ std::map<std::string, LibraryPlace> covered_among(std::vector<ResolvedFolder> fo
 
 /// Leaves out the folders that are missing, or whose disk does not answer in time.
 std::vector<ResolvedFolder> resolve_in_time(const std::vector<std::string>& media) {
+  const BlockingPool pool(media.size(), Millis{0});
   std::vector<std::future<ResolvedFolder>> lookups;
   lookups.reserve(media.size());
   for (const auto& folder : media) {
-    lookups.push_back(start_detached_task([folder] {
+    std::packaged_task lookup([folder](std::any& /*kept*/) {
       std::error_code missing;
       return ResolvedFolder{folder, fs::canonical(folder, missing) / ""};
-    }));
+    });
+    lookups.push_back(lookup.get_future());
+    pool.post(std::move(lookup));
   }
   std::vector<ResolvedFolder> resolved;
   for (const auto deadline = steady_now() + overlap_timeout; auto& lookup : lookups) {
@@ -109,7 +103,10 @@ ScannedFolders without_overlaps(const std::vector<fs::path>& media) {
     return folders;
   }
   const auto resolved = resolve_in_time(folders.scanned);
-  auto covered = start_detached_task([resolved] { return covered_among(resolved); });
+  std::packaged_task search([resolved](std::any& /*kept*/) { return covered_among(resolved); });
+  auto covered = search.get_future();
+  const BlockingPool pool(1, Millis{0});
+  pool.post(std::move(search));
   if (covered.wait_for(overlap_timeout) == std::future_status::ready) {
     folders.covered = covered.get();
   }

@@ -37,7 +37,6 @@ struct FolderMailbox {
   int watch = -1;        ///< The inotify descriptor of the thread, which is open until it stops.
   Millis silence{0};
   bool is_stalled = false;
-  bool has_ended = false;
 };
 
 /// ScanHub is the state that a `Scanner` shares with its threads. A thread that is stuck on a disk

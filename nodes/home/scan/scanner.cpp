@@ -1,10 +1,13 @@
 #include "nodes/home/scan/scanner.hpp"
 
+#include "messages/base/check.hpp"
+#include "nodes/common/support/program/blocking_pool.hpp"
 #include "nodes/home/scan/folder_scanner.hpp"
 #include "nodes/home/scan/scan_report.hpp"
 
 #include <algorithm>
 #include <iterator>
+#include <limits>
 #include <poll.h>
 #include <sys/eventfd.h>
 #include <thread>
@@ -49,19 +52,13 @@ class Scanner::Threads final {
     std::unique_lock lock(hub_->mutex);
     is_stopping_ = true;
     hub_->output = nullptr;
-    for (const auto& follower : followers_) {
-      follower.mailbox->is_stopped = true;
-      wake_folder(*follower.mailbox);
+    for (const auto& [folder, mailbox] : hub_->folders) {
+      mailbox->is_stopped = true;
+      wake_folder(*mailbox);
     }
     hub_->changed.notify_all();
-    hub_->changed.wait_for(lock, thread_end_patience, [this] {
-      join_ended();
-      return followers_.empty();
-    });
-    for (auto& follower : followers_) {
-      follower.thread.detach();
-    }
     lock.unlock();
+    followers_.retire(std::chrono::steady_clock::now() + thread_end_patience);
     monitor_.join();
   }
 
@@ -117,23 +114,15 @@ class Scanner::Threads final {
   }
 
  private:
-  struct Follower {
-    std::shared_ptr<FolderMailbox> mailbox;
-    std::thread thread;
-  };
-
   std::shared_ptr<FolderMailbox> follow(const std::string& folder, PathSet hung) {
     auto mailbox = std::make_shared<FolderMailbox>();
     mailbox->wake = UniqueFd(::eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK));
     mailbox->hung = std::move(hung);
     hub_->options.drives.add(folder, {});
-    std::thread thread([hub = hub_, mailbox, folder] {
+    const bool has_thread = followers_.post([hub = hub_, mailbox, folder](std::any& /*kept*/) {
       follow_folder(folder, *hub, *mailbox);
-      const std::lock_guard ending(hub->mutex);
-      mailbox->has_ended = true;
-      hub->changed.notify_all();
     });
-    followers_.push_back({mailbox, std::move(thread)});
+    HEARTH_CHECK(has_thread);
     return mailbox;
   }
 
@@ -154,21 +143,11 @@ class Scanner::Threads final {
     }
   }
 
-  void join_ended() {
-    for (auto& follower : followers_) {
-      if (follower.mailbox->has_ended) {
-        follower.thread.join();
-      }
-    }
-    std::erase_if(followers_, [](const Follower& follower) { return !follower.thread.joinable(); });
-  }
-
   /// Counts its own ticks rather than time, so that a suspend does not look like a hung disk.
   void monitor() {
     const auto period = hub_->options.progress_bar ? bar_period : monitor_period;
     std::unique_lock lock(hub_->mutex);
     while (!hub_->changed.wait_for(lock, period, [this] { return is_stopping_; })) {
-      join_ended();
       ScanProgress sum;
       for (auto& [folder, mailbox] : hub_->folders) {
         check_folder(folder, mailbox, period);
@@ -184,7 +163,8 @@ class Scanner::Threads final {
   }
 
   const std::shared_ptr<ScanHub> hub_ = std::make_shared<ScanHub>();
-  std::vector<Follower> followers_;
+  /// It has no limit, because a folder must get a new thread however many old ones are stuck.
+  BlockingPool followers_{std::numeric_limits<std::size_t>::max(), Millis{0}};
   bool is_stopping_ = false;
   std::thread monitor_;
 };
