@@ -12,14 +12,14 @@ hearth_layer(node_http FOLDER nodes/common
     http/listener.cpp http/transport.cpp http/tls_transport.cpp http/tls_certificate.cpp
     http/public_site.cpp http/http2_stream.cpp http/http2_exchange.cpp
     http/http2_session.cpp http/public_server.cpp http/delivery_window.cpp
-    http/http2_callbacks.cpp
+    http/http2_callbacks.cpp http/serve.cpp http/task.cpp
   HEADERS
     http/byte_range.hpp http/conditions.hpp http/event_loop.hpp http/exchange.hpp
     http/host_check.hpp http/message.hpp http/problem.hpp http/request_reader.hpp
     http/response_text.hpp http/router.hpp http/server.hpp http/text.hpp http/uri.hpp
     http/public_url.hpp http/connection_budget.hpp
     http/public_server.hpp http/public_site.hpp http/tls_certificate.hpp
-    http/delivery_window.hpp http/all_at_once.hpp
+    http/delivery_window.hpp http/all_at_once.hpp http/serve.hpp http/task.hpp
   INTERNAL http/head_lint.hpp http/session.hpp http/session_exchange.hpp http/connection.hpp
     http/http2_exchange.hpp http/http2_session.hpp http/http2_stream.hpp http/listener.hpp
     http/tls_transport.hpp http/transport.hpp

@@ -2,6 +2,7 @@
 
 #include "messages/base/text.hpp"
 #include "nodes/common/http/problem.hpp"
+#include "nodes/common/http/serve.hpp"
 
 #include <algorithm>
 #include <array>
@@ -58,7 +59,29 @@ Response not_served(const Request& request, const std::string& allow) {
   return response;
 }
 
+template <class Value>
+Task<Value> run_route(std::shared_ptr<TaskHandler<Value>> handler, ExchangePtr exchange,
+                      PathValues values) {
+  co_return co_await (*handler)(exchange, values).result();
+}
+
+template <class Value>
+RouteHandler route_of(TaskHandler<Value> handler) {
+  return [kept = std::make_shared<TaskHandler<Value>>(std::move(handler))](
+             const ExchangePtr& exchange, const PathValues& values) {
+    serve(exchange, run_route(kept, exchange, values));
+  };
+}
+
 }  // namespace
+
+RouteHandler serving(TaskHandler<Response> handler) {
+  return route_of(std::move(handler));
+}
+
+RouteHandler serving(TaskHandler<void> handler) {
+  return route_of(std::move(handler));
+}
 
 void Router::add(Route route, RouteHandler handler) {
   if (guard_) {

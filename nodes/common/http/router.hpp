@@ -1,11 +1,13 @@
 #pragma once
 
 #include "nodes/common/http/exchange.hpp"
+#include "nodes/common/http/task.hpp"
 
 #include <functional>
 #include <map>
 #include <string>
 #include <string_view>
+#include <type_traits>
 #include <utility>
 #include <vector>
 
@@ -14,6 +16,12 @@ namespace hearth::http {
 /// Values of the "{names}" in a route's path, decoded.
 using PathValues = std::map<std::string, std::string, std::less<>>;
 using RouteHandler = std::function<void(ExchangePtr, const PathValues&)>;
+/// A coroutine that runs as in `serve`. Its arguments and its own captures outlive its task.
+template <class Value>
+using TaskHandler = std::function<Task<Value>(const ExchangePtr&, const PathValues&)>;
+
+[[nodiscard]] RouteHandler serving(TaskHandler<Response> handler);
+[[nodiscard]] RouteHandler serving(TaskHandler<void> handler);
 
 struct Route {
   std::string method;  ///< GET serves HEAD, too.
@@ -31,6 +39,12 @@ class Router {
   explicit Router(Guard guard) : guard_(std::move(guard)) {}
 
   void add(Route route, RouteHandler handler);
+  template <class Coroutine>
+  requires(!std::is_void_v<std::invoke_result_t<Coroutine, ExchangePtr,
+                                                const PathValues&>>) void add(Route route,
+                                                                              Coroutine handler) {
+    add(std::move(route), serving(std::move(handler)));
+  }
   void handle(const ExchangePtr& exchange) const;
   [[nodiscard]] std::vector<Route> routes() const;
 
