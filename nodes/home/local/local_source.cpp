@@ -1,6 +1,7 @@
 #include "nodes/home/local/local_source.hpp"
 
 #include "nodes/home/local/local_stream.hpp"
+#include "nodes/home/media/library.hpp"
 
 #include <cstdint>
 #include <map>
@@ -23,9 +24,9 @@ class AwaitedReplies {
     return id;
   }
 
-  void answer(std::uint64_t id, const Result<Value>& value) {
+  void answer(std::uint64_t id, Result<Value> value) {
     if (const auto entry = waiting_.extract(id)) {
-      entry.mapped().reply(value);
+      entry.mapped().reply(std::move(value));
     }
   }
 
@@ -60,8 +61,9 @@ LocalSource::~LocalSource() {
 }
 
 void LocalSource::take(LocalAnswer answer) {
-  state_->loop.post(
-      [this, given = std::move(answer)] { state_->answers.answer(given.id, given.answer); });
+  state_->loop.post([this, given = std::move(answer)]() mutable {
+    state_->answers.answer(given.id, std::move(given.answer));
+  });
 }
 
 void LocalSource::take(StreamLocated located) {
@@ -96,11 +98,13 @@ void LocalSource::find_path(const ItemId& item, std::function<void(const std::st
 }
 
 void LocalSource::homes(media::Reply<client::HomesView> reply) {
-  show_scan(state_->options.home, [this, done = std::move(reply)](const Result<ScanShown>& scan) {
-    const auto& options = state_->options;
-    const auto progress = scan ? scan.value().progress : ScanProgress{};
-    done(client::HomesView{{{options.home, options.name, scan.ok(), progress}}});
-  });
+  media::Library(*this, state_->options.home)
+      .show_scan()
+      .then([this, done = std::move(reply)](const Result<ScanShown>& scan) {
+        const auto& options = state_->options;
+        const auto progress = scan ? scan.value().progress : ScanProgress{};
+        done(client::HomesView{{{options.home, options.name, scan.ok(), progress}}});
+      });
 }
 
 void LocalSource::ask(const NodeId& home, const LibraryQuestion& question,

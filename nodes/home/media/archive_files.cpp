@@ -2,14 +2,13 @@
 
 #include "actors/access/hidden_place.hpp"
 #include "messages/base/text.hpp"
-#include "messages/home/list_messages.hpp"
 
 #include <algorithm>
 #include <deque>
 #include <fmt/format.h>
 #include <map>
-#include <memory>
 #include <set>
+#include <span>
 #include <utility>
 
 namespace hearth::media {
@@ -30,25 +29,27 @@ std::size_t extension_start(std::string_view name) {
                                                                                    : name.size();
 }
 
-/// ArchiveLister browses one container after the other. Its pending question keeps it alive.
-class ArchiveLister final : public std::enable_shared_from_this<ArchiveLister> {
+/// ArchiveLister browses one container after the other.
+class ArchiveLister final {
  public:
-  ArchiveLister(MediaSource& source, const NodeId& home, std::function<bool()> is_wanted,
-                Reply<std::vector<ArchiveFile>> reply)
-      : source_(source), home_(home), is_wanted_(std::move(is_wanted)), reply_(std::move(reply)) {}
+  explicit ArchiveLister(Library library) : library_(library) {}
 
-  void add(const Item& container, const std::string& above) {
-    auto path = unique(above, portable_name(container.title), false) + '/';
-    pending_.push_back({container.id, container.collection, std::move(path)});
-  }
-
-  void browse(const std::string& cursor) {
-    source_.browse(home_, {pending_.front().id, cursor, limits::page_items_max},
-                   [self = shared_from_this()](const Result<home::ItemsPage>& page) {
-                     if (self->is_wanted_()) {
-                       page ? self->take(page.value()) : self->reply_(page.error());
-                     }
-                   });
+  Task<std::vector<ArchiveFile>> list(const Item& container) {
+    for (add(container, {}); !pending_.empty(); finish_folder()) {
+      for (Pages pages(library_, {pending_.front().id, "", UINT32_MAX}); co_await pages.next();) {
+        co_await take(pages.page.items);
+      }
+      for (; !companions_.empty(); companions_.pop_front()) {
+        if (!member_ids_.contains(companions_.front())) {
+          const auto part = co_await library_.show(companions_.front());
+          co_await take({&part, 1});
+        }
+      }
+    }
+    if (files_.empty()) {
+      co_return Error{ErrorCode::item_unknown, "there are no files in this item"};
+    }
+    co_return std::move(files_);
   }
 
  private:
@@ -58,31 +59,31 @@ class ArchiveLister final : public std::enable_shared_from_this<ArchiveLister> {
     std::string path;
   };
 
-  void take(const home::ItemsPage& page) {
-    members_.insert(members_.end(), page.items.begin(), page.items.end());
-    for (const auto& item : page.items) {
+  void add(const Item& container, const std::string& above) {
+    auto path = unique(above, portable_name(container.title), false) + '/';
+    pending_.push_back({container.id, container.collection, std::move(path)});
+  }
+
+  Result<void> take(std::span<const Item> items) {
+    members_.append_range(items);
+    for (const auto& item : items) {
       member_ids_.insert(item.id);
       if (pending_.front().collection != Collection::folder) {
         note_companions(item);
       }
     }
     // A page without items counts too, so that no home can keep this going.
-    listed_ += std::max<std::size_t>(page.items.size(), 1);
+    listed_ += std::max<std::size_t>(items.size(), 1);
     if (listed_ > home::playlist_items_max ||
         pending_.front().path.size() > archive_path_bytes_max) {
-      reply_(Error{ErrorCode::value_invalid,
-                   "an archive holds at most 10000 items: download smaller folders"});
-    } else if (std::ranges::any_of(page.items,
-                                   [](const Item& item) { return item.context.is_unavailable; })) {
-      reply_(Error{ErrorCode::item_unavailable,
-                   "some of these files are on a missing drive: connect it, and try again"});
-    } else if (!page.next.empty()) {
-      browse(page.next);
-    } else if (lacks_a_companion()) {
-      show_companion();
-    } else {
-      finish_folder();
+      return Error{ErrorCode::value_invalid,
+                   "an archive holds at most 10000 items: download smaller folders"};
     }
+    if (std::ranges::any_of(items, [](const Item& item) { return item.context.is_unavailable; })) {
+      return Error{ErrorCode::item_unavailable,
+                   "some of these files are on a missing drive: connect it, and try again"};
+    }
+    return {};
   }
 
   /// Only a folder lists every file. Other containers list a film or an episode as its first part,
@@ -94,25 +95,6 @@ class ArchiveLister final : public std::enable_shared_from_this<ArchiveLister> {
     if (!item.context.film.motion.is_zero() && item.details.film.motion.size == 0) {
       companions_.push_back(item.context.film.motion);
     }
-  }
-
-  bool lacks_a_companion() {
-    while (!companions_.empty() && member_ids_.contains(companions_.front())) {
-      companions_.pop_front();
-    }
-    return !companions_.empty();
-  }
-
-  void show_companion() {
-    const auto id = companions_.front();
-    companions_.pop_front();
-    source_.show(home_, id, [self = shared_from_this()](const Result<Item>& part) {
-      if (self->is_wanted_() && part) {
-        self->take({{part.value()}, ""});
-      } else if (self->is_wanted_()) {
-        self->reply_(part.error());
-      }
-    });
   }
 
   void finish_folder() {
@@ -147,13 +129,6 @@ class ArchiveLister final : public std::enable_shared_from_this<ArchiveLister> {
       files_.push_back({unique(above, name, true), item.id, item.version, item.size,
                         item.added_at_ms, item.kind, home::is_withheld(item)});
     }
-    if (!pending_.empty()) {
-      browse({});
-    } else if (files_.empty()) {
-      reply_(Error{ErrorCode::item_unknown, "there are no files in this item"});
-    } else {
-      reply_(std::move(files_));
-    }
   }
 
   std::string unique(const std::string& above, const std::string& name, bool is_file) {
@@ -167,10 +142,7 @@ class ArchiveLister final : public std::enable_shared_from_this<ArchiveLister> {
     return path;
   }
 
-  MediaSource& source_;
-  NodeId home_;
-  std::function<bool()> is_wanted_;
-  Reply<std::vector<ArchiveFile>> reply_;
+  Library library_;
   std::deque<Folder> pending_;
   std::vector<Item> members_;  ///< Of the first of `pending_`, so far.
   std::set<ItemId> member_ids_;
@@ -207,12 +179,8 @@ std::string portable_name(std::string_view name) {
   return portable.empty() ? "_" : portable;
 }
 
-void list_archive_files(MediaSource& source, const NodeId& home, const Item& container,
-                        std::function<bool()> is_wanted, Reply<std::vector<ArchiveFile>> reply) {
-  const auto lister =
-      std::make_shared<ArchiveLister>(source, home, std::move(is_wanted), std::move(reply));
-  lister->add(container, {});
-  lister->browse({});
+Task<std::vector<ArchiveFile>> list_archive_files(Library library, const Item& container) {
+  co_return co_await ArchiveLister(library).list(container);
 }
 
 }  // namespace hearth::media

@@ -1,8 +1,7 @@
 #pragma once
 
-#include "nodes/home/media/media_source.hpp"
+#include "nodes/home/media/library.hpp"
 
-#include <functional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -28,10 +27,9 @@ struct ArchiveFile {
 /// A name that is one harmless component of a path on Linux, macOS and Windows.
 [[nodiscard]] std::string portable_name(std::string_view name);
 
-/// Lists the files of `container` and of the containers in it, until `is_wanted` returns false.
+/// Lists the files of `container` and of the containers in it.
 /// Errors: those of browsing, `item_unavailable`, `item_unknown` (there is no file), and
 /// `value_invalid` (there are more than `home::playlist_items_max` items).
-void list_archive_files(MediaSource& source, const NodeId& home, const home::Item& container,
-                        std::function<bool()> is_wanted, Reply<std::vector<ArchiveFile>> reply);
+Task<std::vector<ArchiveFile>> list_archive_files(Library library, const home::Item& container);
 
 }  // namespace hearth::media

@@ -2,6 +2,7 @@
 
 #include "actors/access/rights.hpp"
 #include "messages/home/library_question.hpp"
+#include "nodes/home/media/library.hpp"
 
 #include <algorithm>
 #include <optional>
@@ -27,16 +28,19 @@ std::optional<home::LibraryQuestion> within_link(home::LibraryQuestion question,
 }
 
 /// A home that is merely slow has not withdrawn anything.
-bool is_withdrawal(const Error& error) {
-  return kind_of(error.code) == ErrorKind::refused || error.code == ErrorCode::home_offline;
+template <class Value>
+Result<void> unless_withdrawn(const Result<Value>& answer) {
+  if (!answer && (kind_of(answer.error().code) == ErrorKind::refused ||
+                  answer.error().code == ErrorCode::home_offline)) {
+    return answer.error();
+  }
+  return {};
 }
 
 }  // namespace
 
 /// Stream passes a stream through, and asks the home once a second whether it may go on.
-class GrantSource::Stream final : public MediaStream,
-                                  public StreamConsumer,
-                                  public std::enable_shared_from_this<Stream> {
+class GrantSource::Stream final : public MediaStream, public StreamConsumer {
  public:
   Stream(const GrantSource& source, const ItemId& item, StreamConsumer& consumer)
       : source_(source.loop_, source.below_, source.home_, source.grant_, source.gate_),
@@ -47,11 +51,9 @@ class GrantSource::Stream final : public MediaStream,
   void start(const Fetch& fetch) {
     if (source_.opens(fetch.home)) {
       inner_ = source_.below_.open(fetch, *this);
-      check_later();
+      watch_ = fail_when(withdrawal());
     } else {
-      timer_ = source_.loop_.after(Millis{0}, while_open([this] {
-                                     on_failed({ErrorCode::home_unknown, ""});
-                                   }));
+      watch_ = fail_when(refusal());
     }
   }
 
@@ -63,7 +65,7 @@ class GrantSource::Stream final : public MediaStream,
 
   void cancel() override {
     consumer_ = nullptr;
-    timer_.reset();
+    watch_ = {};
     if (const auto inner = std::exchange(inner_, nullptr)) {
       inner->cancel();
     }
@@ -75,7 +77,7 @@ class GrantSource::Stream final : public MediaStream,
   void on_file(const FileSender& send) override { consumer_->on_file(send); }
 
   void on_end() override {
-    timer_.reset();
+    watch_ = {};
     std::exchange(consumer_, nullptr)->on_end();
   }
 
@@ -86,64 +88,45 @@ class GrantSource::Stream final : public MediaStream,
   }
 
  private:
-  template <class Action>
-  struct WhileOpen {
-    std::weak_ptr<Stream> stream;
-    Action action;
-    void operator()(const auto&... arguments) const {
-      if (const auto self = stream.lock(); self && self->consumer_ != nullptr) {
-        action(arguments...);
+  Task<> fail_when(Task<> check) {
+    const auto ended = co_await std::move(check).result();
+    if (consumer_ != nullptr) {
+      on_failed(ended.error());
+    }
+    co_return {};
+  }
+
+  Task<> refusal() {
+    co_await Task<>::after(source_.loop_, Millis{0});
+    co_return Error{ErrorCode::home_unknown, ""};
+  }
+
+  /// Ends only with the error that withdraws the stream.
+  Task<> withdrawal() {
+    const auto rights = home::rights_of(source_.grant_);
+    for (;;) {
+      co_await Task<>::after(source_.loop_, grant_check_period);
+      if (source_.gate_ && !source_.gate_(item_)) {
+        co_return Error{ErrorCode::login_needed, ""};
+      }
+      if (rights.kind == home::UserKind::local) {
+        continue;
+      }
+      const Library below(source_.below_, source_.home_);
+      co_await unless_withdrawn(
+          co_await below.manage({home::CheckGrant{source_.grant_.id}}).result());
+      // The owner plays on when the file is deleted, as with any other of the owner's streams.
+      if (!rights.is_owner()) {
+        co_await unless_withdrawn(co_await Library(source_, source_.home_).show(item_).result());
       }
     }
-  };
-  template <class Action>
-  WhileOpen<Action> while_open(Action action) {
-    return {weak_from_this(), std::move(action)};
-  }
-
-  void check_later() {
-    timer_ = source_.loop_.after(grant_check_period, while_open([this] { check_grant(); }));
-  }
-
-  void check_grant() {
-    if (source_.gate_ && !source_.gate_(item_)) {
-      on_failed({ErrorCode::login_needed, ""});
-      return;
-    }
-    if (home::rights_of(source_.grant_).kind == home::UserKind::local) {
-      check_later();
-      return;
-    }
-    source_.below_.manage(source_.home_, {home::CheckGrant{source_.grant_.id}},
-                          while_open([this](const Result<home::AccessShown>& held) {
-                            if (!held && is_withdrawal(held.error())) {
-                              on_failed(held.error());
-                            } else {
-                              check_item();
-                            }
-                          }));
-  }
-
-  /// The owner plays on when the file is deleted, as with any other of the owner's streams.
-  void check_item() {
-    if (home::rights_of(source_.grant_).is_owner()) {
-      check_later();
-      return;
-    }
-    source_.show(source_.home_, item_, while_open([this](const Result<home::Item>& item) {
-                   if (!item && is_withdrawal(item.error())) {
-                     on_failed(item.error());
-                   } else {
-                     check_later();
-                   }
-                 }));
   }
 
   GrantSource source_;
   ItemId item_;
   StreamConsumer* consumer_;  ///< Null once the stream is over.
   std::shared_ptr<MediaStream> inner_;
-  std::shared_ptr<void> timer_;
+  Task<> watch_;
 };
 
 GrantSource::GrantSource(http::EventLoop& loop, MediaSource& below, const NodeId& home,
@@ -165,7 +148,7 @@ void GrantSource::homes(Reply<client::HomesView> reply) {
         each.scan = is_owner ? each.scan : home::ScanProgress{};
       }
     }
-    done(view);
+    done(std::move(view));
   });
 }
 

@@ -7,7 +7,6 @@
 #include <iterator>
 #include <sstream>
 #include <string>
-#include <utility>
 
 namespace hearth::media {
 
@@ -28,57 +27,38 @@ std::vector<std::uint64_t> key_frames_in(const std::string& text, std::uint64_t 
   return times;
 }
 
-void fetch_key_frames(MediaSource& source, const NodeId& home, const home::Item& film,
-                      Reply<std::vector<std::uint64_t>> reply) {
-  if (film.details.picture.key_frame_gap_ms == 0) {
-    reply(std::vector<std::uint64_t>{});
-    return;
+Task<std::vector<std::uint64_t>> fetch_key_frames(Library library, const home::Item& item) {
+  if (item.details.picture.key_frame_gap_ms == 0) {
+    co_return std::vector<std::uint64_t>{};
   }
-  Fetch fetch{home, film.id, home::StreamPart::media, {}};
+  Fetch fetch{library.home(), item.id, home::StreamPart::media, {}};
   fetch.rendition.format = home::RenditionFormat::key_frames;
-  fetch_whole(
-      source, fetch,
-      [done = std::move(reply), end_ms = film.duration_ms](const Result<std::string>& text) {
-        if (text) {
-          done(key_frames_in(text.value(), end_ms));
-        } else {
-          done(text.error());
-        }
-      });
+  const auto end_ms = item.duration_ms;
+  co_return key_frames_in(co_await fetch_whole(library.source(), fetch), end_ms);
 }
 
-void find_true_start(MediaSource& source, const NodeId& home, const home::Item& item,
-                     const home::Rendition& rendition, std::function<void(std::uint64_t)> reply) {
-  const auto start_ms = rendition.start_ms;
-  if (start_ms == 0 || !encoding_of(item, rendition).copies_video) {
-    reply(start_ms);
-    return;
+Task<std::uint64_t> find_true_start(Library library, const home::Item& item,
+                                    home::Rendition rendition) {
+  if (rendition.start_ms == 0 || !encoding_of(item, rendition).copies_video) {
+    co_return rendition.start_ms;
   }
-  const auto choose = [done = std::move(reply),
-                       start_ms](const Result<std::vector<std::uint64_t>>& times) {
-    if (!times || times.value().empty()) {
-      done(start_ms);
-      return;
-    }
-    const auto later = std::ranges::upper_bound(times.value(), start_ms + unnoticed_ms);
-    done(later == times.value().begin() ? 0 : *std::prev(later));
-  };
-  fetch_key_frames(source, home, item, choose);
+  const auto times = co_await fetch_key_frames(library, item).result();
+  if (!times || times.value().empty()) {
+    co_return rendition.start_ms;
+  }
+  const auto later = std::ranges::upper_bound(times.value(), rendition.start_ms + unnoticed_ms);
+  co_return later == times.value().begin() ? 0 : *std::prev(later);
 }
 
-void start_exactly(MediaSource& source, const NodeId& home, const home::Item& item,
-                   home::Rendition rendition, std::function<void(const home::Rendition&)> reply) {
-  if (rendition.start_ms == 0 || rendition.format != home::RenditionFormat::mpegts) {
-    reply(rendition);
-    return;
+Task<home::Rendition> start_exactly(Library library, const home::Item& item,
+                                    home::Rendition rendition) {
+  if (rendition.start_ms != 0 && rendition.format == home::RenditionFormat::mpegts) {
+    // Without known key frames, a copy would begin wherever the seek lands.
+    rendition.copies_video &= item.details.picture.key_frame_gap_ms != 0;
+    const auto start_ms = co_await find_true_start(library, item, rendition);
+    rendition.copies_video &= start_ms + unnoticed_ms >= rendition.start_ms;
   }
-  // Without known key frames, a copy would begin wherever the seek lands.
-  rendition.copies_video &= item.details.picture.key_frame_gap_ms != 0;
-  find_true_start(source, home, item, rendition,
-                  [rendition, done = std::move(reply)](std::uint64_t start_ms) mutable {
-                    rendition.copies_video &= start_ms + unnoticed_ms >= rendition.start_ms;
-                    done(rendition);
-                  });
+  co_return rendition;
 }
 
 }  // namespace hearth::media

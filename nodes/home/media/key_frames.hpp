@@ -1,7 +1,7 @@
 #pragma once
 // A copied picture can begin only at a key frame.
 
-#include "nodes/home/media/media_source.hpp"
+#include "nodes/home/media/library.hpp"
 
 #include <cstdint>
 #include <string>
@@ -14,20 +14,20 @@ namespace hearth::media {
 [[nodiscard]] std::vector<std::uint64_t> key_frames_in(const std::string& text,
                                                        std::uint64_t duration_ms);
 
-/// Replies with the ascending times of a film's key frames in milliseconds. The list is empty,
-/// and `reply` is called from inside the call, if the film has no index of them.
-void fetch_key_frames(MediaSource& source, const NodeId& home, const home::Item& film,
-                      Reply<std::vector<std::uint64_t>> reply);
+// These tasks use `item` only before they first wait.
 
-/// Replies with the time at which `rendition` really begins: the key frame before `start_ms` if it
-/// copies the picture, and otherwise `start_ms`, from inside the call. A stream and subtitles that
-/// are both asked for with that time as their `start_ms` are in step.
-void find_true_start(MediaSource& source, const NodeId& home, const home::Item& item,
-                     const home::Rendition& rendition, std::function<void(std::uint64_t)> reply);
+/// The ascending times of a film's key frames in milliseconds, or none if it has no index of them.
+Task<std::vector<std::uint64_t>> fetch_key_frames(Library library, const home::Item& item);
 
-/// For players that cannot be told the true start. Replies with `rendition`, changed to convert
-/// the picture if a copy would begin before `start_ms`.
-void start_exactly(MediaSource& source, const NodeId& home, const home::Item& item,
-                   home::Rendition rendition, std::function<void(const home::Rendition&)> reply);
+/// The time at which `rendition` really begins: the key frame before `start_ms` if it copies the
+/// picture, and otherwise `start_ms`. A stream and subtitles that are both asked for with that time
+/// as their `start_ms` are in step. It never fails.
+Task<std::uint64_t> find_true_start(Library library, const home::Item& item,
+                                    home::Rendition rendition);
+
+/// For players that cannot be told the true start. Returns `rendition`, changed to convert the
+/// picture if a copy would begin before `start_ms`.
+Task<home::Rendition> start_exactly(Library library, const home::Item& item,
+                                    home::Rendition rendition);
 
 }  // namespace hearth::media

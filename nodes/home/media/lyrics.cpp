@@ -176,17 +176,14 @@ Lyrics parse_lyrics(std::string_view text) {
   return reader.finish();
 }
 
-void fetch_lyrics(MediaSource& source, const NodeId& home, const ItemId& track,
-                  Reply<Lyrics> reply) {
-  Fetch fetch{home, track, home::StreamPart::media, {}};
+Task<Lyrics> fetch_lyrics(Library library, ItemId track) {
+  Fetch fetch{library.home(), track, home::StreamPart::media, {}};
   fetch.rendition.format = home::RenditionFormat::lyrics;
-  fetch_whole(source, fetch, [done = std::move(reply)](const Result<std::string>& text) {
-    if (text || text.error().code == ErrorCode::not_convertible) {
-      done(text ? parse_lyrics(text.value()) : Lyrics{});
-    } else {
-      done(text.error());
-    }
-  });
+  const auto text = co_await fetch_whole(library.source(), fetch).result();
+  if (!text && text.error().code == ErrorCode::not_convertible) {
+    co_return Lyrics{};
+  }
+  co_return parse_lyrics(co_await text);
 }
 
 }  // namespace hearth::media

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "nodes/home/media/media_source.hpp"
+#include "nodes/home/media/library.hpp"
 
 #include <cstdint>
 #include <string>
@@ -27,9 +27,7 @@ struct Lyrics {
 /// the times of single words. Text that is not UTF-8 has no lines.
 [[nodiscard]] Lyrics parse_lyrics(std::string_view text);
 
-/// Reads the lyrics of a track. One without lyrics has no lines. `reply` is called once, as those
-/// of `source` are. Errors: those of a stream.
-void fetch_lyrics(MediaSource& source, const NodeId& home, const ItemId& track,
-                  Reply<Lyrics> reply);
+/// Reads the lyrics of a track. One without lyrics has no lines. Errors: those of a stream.
+Task<Lyrics> fetch_lyrics(Library library, ItemId track);
 
 }  // namespace hearth::media

@@ -167,18 +167,19 @@ void MediaResponse::look_up() {
     on_item(*known);
     return;
   }
-  library_.show(name_.home, name_.item,
-                guarded([this](const Result<home::Item>& answer) { on_item(answer); }));
+  library().show(name_.item).then(guarded([this](const Result<home::Item>& answer) {
+    on_item(answer);
+  }));
 }
 
 /// A question tells better than a stream does why a home does not answer.
 void MediaResponse::ask_why_slow() {
   if (is_recalled_ && !begun_) {
-    library_.show(name_.home, name_.item, guarded([this](const Result<home::Item>& answer) {
-                    if (!answer && is_recalled_ && !begun_) {
-                      refuse(answer.error());
-                    }
-                  }));
+    library().show(name_.item).then(guarded([this](const Result<home::Item>& answer) {
+      if (!answer && is_recalled_ && !begun_) {
+        refuse(answer.error());
+      }
+    }));
   }
 }
 
@@ -394,9 +395,9 @@ void MediaResponse::on_failed(const Error& error) {
              !std::exchange(looked_again_, true)) {
     again();  // The caller's item may still have had a sound file or a part that is gone.
   } else if (is_recalled_ && kind_of(error.code) == ErrorKind::transient) {
-    library_.show(name_.home, name_.item, guarded([this, error](const Result<home::Item>& answer) {
-                    refuse(answer ? error : answer.error());
-                  }));
+    library().show(name_.item).then(guarded([this, error](const Result<home::Item>& answer) {
+      refuse(answer ? error : answer.error());
+    }));
   } else if (error.code == ErrorCode::item_gone && fetcher_ && !rescanned_) {
     look_for_lost_file(error);
   } else if (error.code != ErrorCode::item_changed &&
@@ -424,13 +425,13 @@ void MediaResponse::again() {
 
 /// A file that the home lists and cannot find may just have been renamed, which keeps its id.
 void MediaResponse::look_for_lost_file(const Error& why) {
-  library_.show(name_.home, name_.item, guarded([this, why](const Result<home::Item>& answer) {
-                  if (answer && is_listed(answer.value(), name_)) {
-                    rescan(why);
-                  } else {
-                    refuse(why);
-                  }
-                }));
+  library().show(name_.item).then(guarded([this, why](const Result<home::Item>& answer) {
+    if (answer && is_listed(answer.value(), name_)) {
+      rescan(why);
+    } else {
+      refuse(why);
+    }
+  }));
 }
 
 /// Has the home look at its files, and tries again with what it finds. `why` is told when that
@@ -447,13 +448,8 @@ void MediaResponse::rescan(const Error& why) {
 
 /// `run`: the one that is waited for; 0 while it is not known.
 void MediaResponse::ask_scan(bool start, std::uint64_t run) {
-  const auto reply =
-      guarded([this, run](const Result<home::ScanShown>& answer) { on_scan(answer, run); });
-  if (start) {
-    library_.start_scan(name_.home, reply);
-  } else {
-    library_.show_scan(name_.home, reply);
-  }
+  (start ? library().start_scan() : library().show_scan())
+      .then(guarded([this, run](const Result<home::ScanShown>& answer) { on_scan(answer, run); }));
 }
 
 void MediaResponse::on_scan(const Result<home::ScanShown>& answer, std::uint64_t run) {

@@ -5,6 +5,7 @@
 #include "nodes/common/http/byte_range.hpp"
 #include "nodes/common/http/event_loop.hpp"
 #include "nodes/common/http/exchange.hpp"
+#include "nodes/home/media/library.hpp"
 #include "nodes/home/media/serve_media.hpp"
 
 #include <cstdint>
@@ -48,6 +49,7 @@ class MediaResponse final : public StreamConsumer,
     };
   }
 
+  [[nodiscard]] Library library() const { return {library_, name_.home}; }
   [[nodiscard]] bool is_stamped() const;
   void look_up();
   void ask_why_slow();

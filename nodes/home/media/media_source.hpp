@@ -5,6 +5,7 @@
 #include "messages/base/result.hpp"
 #include "messages/home/library_answer.hpp"
 #include "messages/home/stream_messages.hpp"
+#include "nodes/common/http/task.hpp"
 
 #include <cstdint>
 #include <functional>
@@ -39,8 +40,7 @@ using client::FileSender;
 using client::MediaStream;
 using client::StreamConsumer;
 
-template <class Value>
-using Reply = std::function<void(const Result<Value>&)>;
+using http::Reply;
 
 /// How old an item may be that decides which rendition is streamed.
 inline constexpr Millis recent_age_max{30'000};

@@ -25,7 +25,7 @@ class ArchiveResponse final : public StreamConsumer,
       : source_(source), home_(home), exchange_(std::move(exchange)), head_(std::move(head)) {}
   ~ArchiveResponse() override { finish(); }
 
-  void start(const home::Item& container) {
+  void start(const home::Item& container, const Result<std::vector<ArchiveFile>>& files) {
     name_ = container.artist.empty() ? container.title : container.artist + " - " + container.title;
     // A link that release 0.9 has made keeps its entries, so only the archive's name tells.
     names_videos_ = !home::is_withheld(container);
@@ -34,11 +34,7 @@ class ArchiveResponse final : public StreamConsumer,
     }
     const auto self = shared_from_this();
     exchange_->on_client_gone([self] { self->finish(); });
-    list_archive_files(
-        source_, home_, container, [self] { return !self->is_done_; },
-        [self](const Result<std::vector<ArchiveFile>>& files) {
-          files ? self->on_files(files.value()) : self->on_failed(files.error());
-        });
+    files ? on_files(files.value()) : on_failed(files.error());
   }
 
   void on_header(const home::StreamHeader& header) override {
@@ -210,21 +206,24 @@ class ArchiveResponse final : public StreamConsumer,
 
 }  // namespace
 
-void serve_archive(MediaSource& source, const NodeId& home, const home::Item& container,
-                   http::ExchangePtr exchange, http::Fields fields) {
+Task<> serve_archive(Library library, const home::Item& container, http::ExchangePtr exchange,
+                     http::Fields fields) {
   if (!has_archive(container)) {
     exchange->respond(http::problem_of(
         {ErrorCode::value_invalid,
          "this item has no archive: ask for an album, an artist, a folder or a playlist"}));
-    return;
+    co_return {};
   }
+  const auto files = co_await list_archive_files(library, container).result();
   http::Response head;
   head.fields = std::move(fields);
   head.fields.set("content-type", "application/zip");
   head.fields.set("accept-ranges", "none");
   head.fields.set("cache-control", "no-store");
-  std::make_shared<ArchiveResponse>(source, home, std::move(exchange), std::move(head))
-      ->start(container);
+  std::make_shared<ArchiveResponse>(library.source(), library.home(), std::move(exchange),
+                                    std::move(head))
+      ->start(container, files);
+  co_return {};
 }
 
 std::string attachment_field(std::string_view file_name) {

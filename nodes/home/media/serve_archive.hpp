@@ -1,7 +1,7 @@
 #pragma once
 
 #include "nodes/common/http/exchange.hpp"
-#include "nodes/home/media/media_source.hpp"
+#include "nodes/home/media/library.hpp"
 
 #include <string>
 #include <string_view>
@@ -13,9 +13,9 @@ namespace hearth::media {
 /// photos are rendered, and withheld videos are left out. "Left out.txt" names what the archive
 /// lacks. Only an archive of all the original files has a length.
 ///
-/// Call it on the loop's thread. `source` must live until the exchange is over.
-void serve_archive(MediaSource& source, const NodeId& home, const home::Item& container,
-                   http::ExchangePtr exchange, http::Fields fields = {});
+/// The task ends when the stream begins. The source must live until the exchange is over.
+Task<> serve_archive(Library library, const home::Item& container, http::ExchangePtr exchange,
+                     http::Fields fields = {});
 
 /// The Content-Disposition of a download (RFC 6266).
 [[nodiscard]] std::string attachment_field(std::string_view file_name);

@@ -1,10 +1,8 @@
 #include "nodes/home/media/track_collector.hpp"
 
-#include "messages/home/library_question.hpp"
 #include "messages/home/list_form.hpp"
 #include "messages/home/views.hpp"
 #include "nodes/home/media/film_versions.hpp"
-#include "nodes/home/media/reply_deadline.hpp"
 
 #include <algorithm>
 #include <cstdint>
@@ -26,13 +24,13 @@ constexpr std::size_t deciding_photos = 500;
 /// A short queue is read in short pages, but two of them must hold `deciding_photos`.
 constexpr std::size_t collected_page_items_min = deciding_photos / 2;
 
-/// The containers in which `file` is played with its neighbours, the widest last.
+/// The containers in which `file` is played with its neighbours, the widest first.
 std::vector<ItemId> wholes_of(const home::Item& file) {
   std::vector<ItemId> wholes;
   // A season lists no later part of an episode.
   const bool is_later_part = !file.card.is_zero() && file.versions.empty();
   if (file.kind == home::ItemKind::video && !is_later_part) {
-    wholes = {file.context.film.season, file.context.film.series};
+    wholes = {file.context.film.series, file.context.film.season};
   } else if (file.kind == home::ItemKind::audio && file.details.is_audiobook) {
     wholes = {file.context.album};
   }
@@ -107,71 +105,49 @@ void truncate_batch(TrackBatch& batch, std::size_t limit) {
   batch.is_truncated = true;
 }
 
+/// Gives nothing if the home refuses the item for good.
+Task<std::optional<home::Item>> unless_refused(Task<home::Item> shown) {
+  const auto item = co_await std::move(shown).result();
+  if (!item && kind_of(item.error().code) != ErrorKind::transient) {
+    co_return std::optional<home::Item>();
+  }
+  co_return std::optional(co_await item);
+}
+
 }  // namespace
 
-void TrackCollector::ask(const home::LibraryQuestion& question, OnPage on_page,
-                         std::function<void()> on_refusal) {
-  const Reply<home::LibraryAnswer> take =
-      [weak = weak_from_this(), go_on = std::move(on_page),
-       fall_back = std::move(on_refusal)](const Result<home::LibraryAnswer>& answer) {
-        const auto self = weak.lock();
-        if (!self) {
-          return;
-        }
-        const auto* page = answer ? std::get_if<home::ItemsPage>(&answer.value()) : nullptr;
-        const auto error = answer ? Error{ErrorCode::message_malformed, ""} : answer.error();
-        if (page != nullptr) {
-          go_on(*page);
-        } else if (fall_back && kind_of(error.code) != ErrorKind::transient) {
-          fall_back();
-        } else {
-          std::exchange(self->reply_, nullptr)(error);
-        }
-      };
+template <class T>
+Task<T> TrackCollector::counted(Task<T> question) {
   ++pages_;
-  source_.ask(wish_.home, question,
-              loop_ != nullptr && delivered_ == 0 ? with_deadline(*loop_, take) : take);
+  return loop_ != nullptr && delivered_ == 0 ? with_deadline(*loop_, std::move(question))
+                                             : std::move(question);
 }
 
-void TrackCollector::first(Reply<TrackBatch> reply) {
-  reply_ = std::move(reply);
-  ask(home::ShowItem{wish_.item}, [this](const home::ItemsPage& page) {
-    if (page.items.empty()) {
-      std::exchange(reply_, nullptr)(Error{ErrorCode::item_unknown, "no item has this id"});
-    } else if (wish_.may_resume_film) {
-      begin_at_newer(page.items.front());
-    } else {
-      widen(page.items.front(), wholes_of(page.items.front()));
-    }
-  });
+Task<TrackBatch> TrackCollector::first() {
+  begin_at(co_await find_root());
+  co_return co_await more();
 }
 
-void TrackCollector::begin_at_newer(const home::Item& queue) {
-  const auto take_latest = [this, queue](const home::ItemsPage& begun) {
-    const auto film = std::ranges::find_if(begun.items, [&queue](const home::Item& each) {
+Task<home::Item> TrackCollector::find_root() {
+  auto item = co_await counted(library_.show(wish_.item));
+  if (wish_.may_resume_film) {
+    const auto begun =
+        co_await counted(library_.browse({home::view_id(home::View::resume), "", 1}));
+    const auto film = std::ranges::find_if(begun.items, [&item](const home::Item& each) {
       return each.kind == home::ItemKind::video &&
-             each.context.marks.played_at_ms > queue.context.marks.played_at_ms;
+             each.context.marks.played_at_ms > item.context.marks.played_at_ms;
     });
-    const auto& newer = film == begun.items.end() ? queue : *film;
-    widen(newer, wholes_of(newer));
-  };
-  ask(home::BrowseItems{home::view_id(home::View::resume), "", 1}, take_latest);
-}
-
-/// A link may lead to one episode or season alone, and then the wider containers are refused.
-void TrackCollector::widen(const home::Item& item, std::vector<ItemId> wholes) {
-  if (wholes.empty()) {
-    begin_at(item);
-    return;
+    item = film == begun.items.end() ? item : *film;
   }
-  const auto widest = wholes.back();
-  wholes.pop_back();
-  const auto take_whole = [this, item](const home::ItemsPage& page) {
-    wish_.from = item.id;
-    wish_.resumes = wish_.resumes.value_or(false);
-    begin_at(page.items.empty() ? item : page.items.front());
-  };
-  ask(home::ShowItem{widest}, take_whole, [this, item, wholes] { widen(item, wholes); });
+  // A link may lead to one episode or season alone, and then the wider containers are refused.
+  for (const auto& id : wholes_of(item)) {
+    if (const auto whole = co_await unless_refused(counted(library_.show(id)))) {
+      wish_.from = item.id;
+      wish_.resumes = wish_.resumes.value_or(false);
+      co_return *whole;
+    }
+  }
+  co_return item;
 }
 
 void TrackCollector::begin_at(const home::Item& root) {
@@ -188,49 +164,50 @@ void TrackCollector::begin_at(const home::Item& root) {
   if (wish_.kind) {
     shows_photos_ = true;
   }
-  more(std::exchange(reply_, nullptr));
 }
 
-void TrackCollector::more(Reply<TrackBatch> reply) {
-  reply_ = std::move(reply);
+Task<TrackBatch> TrackCollector::more() {
   const bool is_whole = wish_.wants_one_batch || may_start_anywhere(wish_, root_);
-  batch_due_ = is_whole ? Instant::max() : http::EventLoop::now() + batch_time;
-  walk();
+  const auto due = is_whole ? Instant::max() : http::EventLoop::now() + batch_time;
+  for (;;) {
+    while (!unvisited_.empty() && unvisited_.front().item.kind != home::ItemKind::container) {
+      co_await take_next_file();
+    }
+    if (unvisited_.empty() || pages_ >= collected_pages_max || has_enough()) {
+      co_return deliver(true);
+    }
+    if (is_batch_due(due)) {
+      co_return deliver(false);
+    }
+    auto list = std::move(unvisited_.front());
+    unvisited_.pop_front();
+    co_await read_page(std::move(list));
+  }
 }
 
-void TrackCollector::walk() {
-  while (!unvisited_.empty() && unvisited_.front().item.kind != home::ItemKind::container) {
-    auto& file = unvisited_.front().item;
-    const auto next_part = file.context.film.next;
-    // Parts that do not play as one film follow each other.
-    const bool is_film = root_.details.film.role == home::VideoRole::film;
-    const bool has_parts = is_film || (lists_episodes(root_) && file.details.film.part != 0);
-    take_file(std::move(file));
-    unvisited_.pop_front();
-    if (has_parts && !next_part.is_zero() && pages_ < collected_pages_max) {
-      const auto take_part = [this, is_film](const home::ItemsPage& page) {
-        // The last part of an episode leads to the next episode, which its season lists.
-        const bool is_part = is_film || (!page.items.empty() && !page.items.front().card.is_zero());
-        take_page({root_}, is_part ? page : home::ItemsPage{});
-      };
-      ask(home::ShowItem{next_part}, take_part, [this] { walk(); });
-      return;
+Task<> TrackCollector::take_next_file() {
+  auto& file = unvisited_.front().item;
+  const auto next_part = file.context.film.next;
+  // Parts that do not play as one film follow each other.
+  const bool is_film = root_.details.film.role == home::VideoRole::film;
+  const bool has_parts = is_film || (lists_episodes(root_) && file.details.film.part != 0);
+  take_file(std::move(file));
+  unvisited_.pop_front();
+  if (has_parts && !next_part.is_zero() && pages_ < collected_pages_max) {
+    const auto part = co_await unless_refused(counted(library_.show(next_part)));
+    // The last part of an episode leads to the next episode, which its season lists.
+    if (part && (is_film || !part->card.is_zero())) {
+      take_items(root_, {*part});
     }
   }
-  if (unvisited_.empty() || pages_ >= collected_pages_max || has_enough()) {
-    deliver(true);
-    return;
-  }
-  if (const auto now = http::EventLoop::now();
-      !batch_.tracks.empty() && now >= batch_due_ &&
-      (doubtful_photos_ == 0 || now - batch_due_ >= slides_extra_time ||
-       !is_slide_show(root_, batch_.tracks))) {
-    deliver(false);
-    return;
-  }
-  const auto entry = std::move(unvisited_.front());
-  unvisited_.pop_front();
-  read_page(entry);
+  co_return {};
+}
+
+bool TrackCollector::is_batch_due(Instant due) const {
+  const auto now = http::EventLoop::now();
+  return !batch_.tracks.empty() && now >= due &&
+         (doubtful_photos_ == 0 || now - due >= slides_extra_time ||
+          !is_slide_show(root_, batch_.tracks));
 }
 
 bool TrackCollector::has_enough() const {
@@ -247,47 +224,50 @@ bool TrackCollector::has_enough() const {
          (found >= wanted && doubtful >= deciding_photos && is_slide_show(root_, batch_.tracks));
 }
 
-void TrackCollector::read_page(const Entry& list) {
+Task<> TrackCollector::read_page(Entry list) {
   const bool is_root = list.item.id == root_.id;
-  const auto count =
-      std::clamp<std::size_t>(2 * wish_.limit, collected_page_items_min, limits::page_items_max);
-  home::BrowseItems question{list.item.id, list.cursor, static_cast<std::uint32_t>(count)};
-  auto& options = question.options;
-  options.form = form_to_read(list.item, wish_.kind, shows_photos_);
+  const bool is_first = !list.rest;
+  if (is_first) {
+    list.rest = std::make_unique<Pages>(library_, home::BrowseItems{list.item.id, "", UINT32_MAX});
+  }
+  auto& pages = *list.rest;
+  pages.page_items_max = static_cast<std::uint32_t>(
+      std::clamp<std::size_t>(2 * wish_.limit, collected_page_items_min, limits::page_items_max));
+  auto& options = pages.list.options;
+  options = {.form = form_to_read(list.item, wish_.kind, shows_photos_)};
   if (is_root) {
     options.sort = wish_.sort;
   }
   // A day's files may be few among those before the first one.
-  if (is_root && list.cursor.empty() && !first_file_.is_zero() && wish_.day.empty()) {
+  if (is_root && is_first && !first_file_.is_zero() && wish_.day.empty()) {
     options.form.near = first_file_;
     options.form.lead = static_cast<std::uint32_t>(wish_.limit);
     options.counts = true;
   }
-  ask(question, [this, list, is_root](const home::ItemsPage& page) {
-    if (is_root) {
-      skipped_ = std::max<std::size_t>(skipped_, page.total);
-      skipped_ -= std::min(skipped_, page.items.size());
-    }
-    take_page(list, page);
-  });
+  co_await counted(pages.next());
+  const auto page = std::move(pages.page);
+  if (is_root) {
+    skipped_ = std::max<std::size_t>(skipped_, page.total);
+    skipped_ -= std::min(skipped_, page.items.size());
+  }
+  if (!pages.is_over()) {
+    unvisited_.push_front({list.item, std::move(list.rest)});
+  }
+  take_items(list.item, page.items);
+  co_return {};
 }
 
-void TrackCollector::take_page(const Entry& parent, const home::ItemsPage& page) {
-  if (!page.next.empty()) {
-    unvisited_.push_front({parent.item, page.next});
-  }
-  for (auto item = page.items.rbegin(); item != page.items.rend(); ++item) {
+void TrackCollector::take_items(const home::Item& parent, const std::vector<home::Item>& items) {
+  for (auto item = items.rbegin(); item != items.rend(); ++item) {
     // A playlist file in an album's folder would play every track a second time, and the video of
     // a Live Photo or a RAW file would repeat its photo.
     const bool is_repeat = item->collection == home::Collection::playlist_file ||
                            item->details.film.role == home::VideoRole::motion ||
                            (!item->context.film.shot.is_zero() && item->id != wish_.from);
-    if (is_wished(wish_, *item) &&
-        (!is_repeat || parent.item.collection != home::Collection::folder)) {
+    if (is_wished(wish_, *item) && (!is_repeat || parent.collection != home::Collection::folder)) {
       unvisited_.push_front({*item});
     }
   }
-  walk();
 }
 
 bool TrackCollector::repeats_film(const home::Item& file) {
@@ -340,16 +320,14 @@ void TrackCollector::take_file(home::Item file) {
   }
 }
 
-void TrackCollector::deliver(bool is_last) {
-  const auto reply = std::exchange(reply_, nullptr);
+Result<TrackBatch> TrackCollector::deliver(bool is_last) {
   auto batch = std::exchange(batch_, {});
   if (delivered_ == 0) {
     if (batch.tracks.empty()) {
       batch.tracks.swap(last_resorts_);
     }
     if (batch.tracks.empty()) {
-      reply(Error{ErrorCode::not_found, fmt::format("\"{}\" holds nothing to play", root_.title)});
-      return;
+      return Error{ErrorCode::not_found, fmt::format("\"{}\" holds nothing to play", root_.title)};
     }
     shows_photos_ = shows_photos_.value_or(false) || is_slide_show(root_, batch.tracks);
     doubtful_photos_ = 0;
@@ -360,16 +338,13 @@ void TrackCollector::deliver(bool is_last) {
         wish_.sort.empty()) {
       merge_by_time(batch.tracks);
     }
-    if (const auto found = find_start(wish_, root_, batch); !found) {
-      reply(found.error());
-      return;
-    }
+    HEARTH_TRY(find_start(wish_, root_, batch));
   }
   batch.is_last = is_last;
   batch.is_truncated = is_last && (!unvisited_.empty() || skipped_ != 0);
   truncate_batch(batch, wish_.limit - delivered_);
   delivered_ += batch.tracks.size();
-  reply(std::move(batch));
+  return batch;
 }
 
 }  // namespace hearth::media

@@ -9,14 +9,18 @@ namespace {
 
 constexpr std::size_t whole_bytes_max = std::size_t{16} << 20U;
 
-/// WholeFetch owns itself from `start` until it has replied.
+/// Its reply may destroy it.
 class WholeFetch final : public StreamConsumer {
  public:
-  static void start(MediaSource& source, const Fetch& fetch, Reply<std::string> reply) {
-    const auto self = std::make_shared<WholeFetch>();
-    self->reply_ = std::move(reply);
-    self->stream_ = source.open(fetch, *self);
-    self->self_ = self;
+  ~WholeFetch() override {
+    if (stream_) {
+      stream_->cancel();
+    }
+  }
+
+  void start(MediaSource& source, const Fetch& fetch, Reply<std::string> reply) {
+    reply_ = std::move(reply);
+    stream_ = source.open(fetch, *this);
   }
 
   void on_header(const home::StreamHeader& /*header*/) override {}
@@ -34,22 +38,21 @@ class WholeFetch final : public StreamConsumer {
   void on_failed(const Error& error) override { finish(error); }
 
  private:
-  void finish(const Result<std::string>& outcome) {
-    const auto self = std::exchange(self_, nullptr);
-    std::exchange(stream_, nullptr)->cancel();
-    reply_(outcome);
-  }
+  void finish(Result<std::string> outcome) { std::exchange(reply_, nullptr)(std::move(outcome)); }
 
   Reply<std::string> reply_;
   std::shared_ptr<MediaStream> stream_;
-  std::shared_ptr<WholeFetch> self_;
   std::string text_;
 };
 
 }  // namespace
 
-void fetch_whole(MediaSource& source, const Fetch& fetch, Reply<std::string> reply) {
-  WholeFetch::start(source, fetch, std::move(reply));
+Task<std::string> fetch_whole(MediaSource& source, const Fetch& fetch) {
+  WholeFetch whole;
+  const auto start = [&](Reply<std::string> reply) {
+    whole.start(source, fetch, std::move(reply));
+  };
+  co_return co_await Task<std::string>::of_reply(start).result();
 }
 
 }  // namespace hearth::media

@@ -17,7 +17,6 @@
 #include <algorithm>
 #include <charconv>
 #include <map>
-#include <memory>
 #include <tuple>
 #include <utility>
 
@@ -61,192 +60,163 @@ Listing without_photos(const ItemId& folder) {
   return {.parent = folder, .form = {.kinds = home::all_but_photos}};
 }
 
-void get_music_folders(const CallPtr& call) {
-  list_music_folders(call, [call](const std::vector<MusicFolder>& all) {
-    auto folders = call->list("musicFolder");
-    for (const auto& folder : all) {
-      folders.add(call->element().number("id", folder.number).text("name", folder.name));
-    }
-    call->succeed("musicFolders", call->element().list(folders));
-  });
-}
-
-/// `state` changes with the library, and not with plays or the queue.
-void send_indexes(const CallPtr& call, std::uint64_t since_ms, std::uint64_t state) {
-  const auto digest = std::make_shared<std::uint64_t>(state);
-  // The home orders folders by their names, and the index by their sort names.
-  const auto folders = std::make_shared<std::map<std::string, std::pair<char, Element>>>();
-  const auto files = std::make_shared<ElementList>(call->list("child"));
-  const auto add = [call, folders, files, digest](const home::Item& item) {
-    const auto& marks = item.context.marks;
-    *digest = home::stable_hash(home::stable_hash(*digest, marks.favourite_at_ms), marks.rating);
-    if (is_folder(item)) {
-      folders->try_emplace(home::ListKey().text(home::sort_name_of(item)).then(item.id),
-                           index_letter(item), index_entry_of(call->format(), item));
-    } else if (is_playable(item)) {
-      files->add(child_of(call->format(), item));
-    }
-  };
-  const auto& chosen = call->music_folders();
-  const auto top = chosen.size() == 1 ? chosen.front() : ItemId{};
-  read_list(call, without_photos(top), {Span{}}, add, [call, folders, files, digest, since_ms] {
-    LetterIndex index(call->format());
-    for (const auto& [key, folder] : *folders) {
-      index.add(folder.first, folder.second);
-    }
-    auto& [seen, seen_at_ms] = call->user_state().indexes[call->music_folders()];
-    if (std::exchange(seen, *digest) != *digest || seen_at_ms == 0) {
-      seen_at_ms = std::max(unix_now_ms(), seen_at_ms + 1);
-    }
-    const auto changed_ms = static_cast<std::uint64_t>(seen_at_ms);
-    auto body = call->element();
-    body.number("lastModified", changed_ms).text("ignoredArticles", home::ignored_articles);
-    call->succeed("indexes", changed_ms > since_ms ? body.list(index.groups()).list(*files) : body);
-  });
-}
-
-void get_indexes(const CallPtr& call) {
-  const bool is_conditional = call->parameters().text("ifModifiedSince") != "-1";
-  const auto since_ms = is_conditional ? call->parameters().large_number("ifModifiedSince") : 0;
-  if (!call->check_parameters()) {
-    return;
+Task<Answer> get_music_folders(Call& call) {
+  auto folders = call.list("musicFolder");
+  for (const auto& folder : co_await list_music_folders(call)) {
+    folders.add(call.element().number("id", folder.number).text("name", folder.name));
   }
-  const auto on_view = [call, since_ms](const home::ItemsPage& page) {
-    const auto version = page.items.empty() ? ItemVersion{} : page.items.front().version;
-    send_indexes(call, since_ms,
-                 version.is_zero() ? call->revision() : home::stable_hash(to_text(version)));
-  };
-  call->ask(home::ShowItem{home::view_id(home::View::artists)}, on_view,
-            Call::IfMissing::empty_page);
+  co_return call.ok("musicFolders", std::move(folders));
 }
 
-/// Without a `version`, the answer is built each time.
-void send_artists(const CallPtr& call, const ItemVersion& version) {
-  constexpr std::size_t kept_answers_max = 8;
-  const std::tuple key(call->caller().home, call->caller().user, call->format(), version);
-  auto& kept = call->kept_artists();
-  if (const auto found = std::ranges::find(kept, key, &KeptArtists::key); found != kept.end()) {
-    kept.splice(kept.begin(), kept, found);
-    call->succeed("artists", found->body);
-    return;
-  }
-  const auto index = std::make_shared<LetterIndex>(call->format());
-  const Listing artists{home::view_id(home::View::artists), {}, {}, short_entries_max};
-  const auto add = [index, format = call->format()](const home::Item& artist) {
-    index->add(index_letter(artist), artist_of(format, artist));
-  };
-  read_list(call, artists, {Span{}}, add, [call, index, key, version, revision = call->revision()] {
-    auto body = call->element();
-    body.text("ignoredArticles", home::ignored_articles).list(index->groups());
-    call->succeed("artists", body);
-    // After a change between two pages, the answer is of no one version.
-    if (auto& all = call->kept_artists(); !version.is_zero() && call->revision() == revision) {
-      all.remove_if([&](const KeptArtists& older) {
-        auto renewed = older.key;
-        std::get<ItemVersion>(renewed) = version;
-        return renewed == key;
-      });
-      all.push_front({key, std::move(body)});
-      if (all.size() > kept_answers_max) {
-        all.pop_back();
-      }
-    }
-  });
-}
-
-void get_artists(const CallPtr& call) {
-  const auto on_view = [call](const home::ItemsPage& page) {
-    send_artists(call, page.items.empty() ? ItemVersion{} : page.items.front().version);
-  };
-  call->ask(home::ShowItem{home::view_id(home::View::artists), call->music_folders()}, on_view,
-            Call::IfMissing::empty_page);
-}
-
-/// The names of an answer's element and of its members, and how a member is described.
-struct ContainerShape {
-  std::string_view name;
-  std::string_view member;
-  Describe describe;
+struct ArtistsState {
+  ItemVersion version;  ///< It changes with the library, and not with plays. Zero: unknown.
+  std::uint64_t revision = 0;
 };
 
-void answer_with_members(const CallPtr& call, const Listing& container, Element head,
-                         const ContainerShape& shape) {
-  const auto members = std::make_shared<ElementList>(call->list(shape.member));
-  const auto add = [call, members, shape](const home::Item& item) {
-    if (item.kind != home::ItemKind::image) {
-      members->add(shape.describe(call->format(), item));
-    }
-  };
-  read_list(call, container, {Span{}}, add,
-            [call, members, shape, body = std::move(head)]() mutable {
-              call->succeed(shape.name, body.list(*members));
-            });
+Task<ArtistsState> artists_state(Call& call, const std::vector<ItemId>& within) {
+  const home::ShowItem question{home::view_id(home::View::artists), within};
+  const auto page = co_await media::unless_missing(call.library().ask(question));
+  co_return ArtistsState{page.items.empty() ? ItemVersion{} : page.items.front().version,
+                         page.revision};
 }
 
-void get_music_directory(const CallPtr& call) {
-  static constexpr ContainerShape shape{"directory", "child", child_of};
-  const auto id = call->parameters().text("id");
-  const bool is_root = id == to_text(ItemId{});
-  if (is_root || (http::all_digits(id) && !id.empty() && !ItemId::parse(id))) {
-    find_music_folders(call, {is_root ? "" : id}, [call, id](const std::vector<MusicFolder>& all) {
-      const auto found = all.empty() ? MusicFolder{} : all.front();
-      answer_with_members(call, without_photos(found.folder),
-                          call->element().text("id", id).text("name", found.name), shape);
-    });
-    return;
+Task<Answer> get_indexes(Call& call) {
+  const bool is_conditional = call.parameters().text("ifModifiedSince") != "-1";
+  const auto since_ms = is_conditional ? call.parameters().large_number("ifModifiedSince") : 0;
+  co_await call.check_parameters();
+  const auto state = co_await artists_state(call, {});
+  auto digest =
+      state.version.is_zero() ? state.revision : home::stable_hash(to_text(state.version));
+  // The home orders folders by their names, and the index by their sort names.
+  std::map<std::string, std::pair<char, Element>> folders;
+  auto files = call.list("child");
+  const auto& chosen = call.music_folders();
+  const auto top = chosen.size() == 1 ? chosen.front() : ItemId{};
+  co_await read_list(call, without_photos(top), [&](const home::Item& item) {
+    const auto& marks = item.context.marks;
+    digest = home::stable_hash(home::stable_hash(digest, marks.favourite_at_ms), marks.rating);
+    if (is_folder(item)) {
+      folders.try_emplace(home::ListKey().text(home::sort_name_of(item)).then(item.id),
+                          index_letter(item), index_entry_of(call.format(), item));
+    } else if (is_playable(item)) {
+      files.add(child_of(call.format(), item));
+    }
+  });
+  LetterIndex index(call.format());
+  for (const auto& [key, folder] : folders) {
+    index.add(folder.first, folder.second);
   }
-  const auto is_container = [](const home::Item& item) {
-    return item.kind == home::ItemKind::container;
-  };
-  call->show_named("id", is_container, [call](const home::Item& item) {
+  auto& [seen, seen_at_ms] = call.user_state().indexes[chosen];
+  if (std::exchange(seen, digest) != digest || seen_at_ms == 0) {
+    seen_at_ms = std::max(unix_now_ms(), seen_at_ms + 1);
+  }
+  const auto changed_ms = static_cast<std::uint64_t>(seen_at_ms);
+  auto body = call.element();
+  body.number("lastModified", changed_ms).text("ignoredArticles", home::ignored_articles);
+  co_return call.ok("indexes",
+                    changed_ms > since_ms ? body.list(index.groups()).list(files) : body);
+}
+
+/// Without a version, the answer is built each time.
+Task<Answer> get_artists(Call& call) {
+  constexpr std::size_t kept_answers_max = 8;
+  const auto state = co_await artists_state(call, call.music_folders());
+  const std::tuple key(call.caller().home, call.caller().user, call.format(), state.version);
+  auto& kept = call.kept_artists();
+  if (const auto found = std::ranges::find(kept, key, &KeptArtists::key); found != kept.end()) {
+    kept.splice(kept.begin(), kept, found);
+    co_return call.ok("artists", found->body);
+  }
+  LetterIndex index(call.format());
+  const Listing artists{home::view_id(home::View::artists), {}, {}, short_entries_max};
+  const auto revision = co_await read_list(call, artists, [&](const home::Item& artist) {
+    index.add(index_letter(artist), artist_of(call.format(), artist));
+  });
+  auto body = call.element();
+  body.text("ignoredArticles", home::ignored_articles).list(index.groups());
+  // After a change between two pages, the answer is of no one version.
+  if (!state.version.is_zero() && revision == state.revision) {
+    kept.remove_if([&](const KeptArtists& older) {
+      auto renewed = older.key;
+      std::get<ItemVersion>(renewed) = state.version;
+      return renewed == key;
+    });
+    kept.push_front({key, body});
+    if (kept.size() > kept_answers_max) {
+      kept.pop_back();
+    }
+  }
+  co_return call.ok("artists", std::move(body));
+}
+
+/// Adds the members of `container` to `head`, as elements that are named `member`.
+Task<Element> with_members(Call& call, Element head, const Listing& container,
+                           std::string_view member, Describe describe) {
+  auto members = call.list(member);
+  co_await read_list(call, container, [&](const home::Item& item) {
+    if (item.kind != home::ItemKind::image) {
+      members.add(describe(call.format(), item));
+    }
+  });
+  co_return std::move(head.list(std::move(members)));
+}
+
+Task<Answer> get_music_directory(Call& call) {
+  const auto id = call.parameters().text("id");
+  const bool is_root = id == to_text(ItemId{});
+  auto head = call.element();
+  ItemId folder;
+  if (is_root || (http::all_digits(id) && !id.empty() && !ItemId::parse(id))) {
+    const std::vector<std::string_view> numbers{is_root ? "" : id};
+    const auto named = co_await find_music_folders(call, numbers);
+    const auto found = named.empty() ? MusicFolder{} : named.front();
+    head.text("id", id).text("name", found.name);
+    folder = found.folder;
+  } else {
+    const auto item = co_await call.show_named(
+        "id", [](const home::Item& each) { return each.kind == home::ItemKind::container; });
     const auto& parent = is_folder(item) ? item.parent : item.context.artist;
-    auto head = index_entry_of(call->format(), item);
+    head = index_entry_of(call.format(), item);
     head.optional_text("parent", parent.is_zero() ? "" : to_text(parent))
         .optional_number("playCount", item.context.marks.play_count);
-    answer_with_members(call, without_photos(item.id), head, shape);
-  });
+    folder = item.id;
+  }
+  co_return call.ok("directory",
+                    co_await with_members(call, head, without_photos(folder), "child", child_of));
 }
 
-void get_artist(const CallPtr& call) {
-  const auto is_artist = [](const home::Item& item) {
-    return item.collection == home::Collection::artist;
-  };
-  call->show_named("id", is_artist, [call](const home::Item& artist) {
-    answer_with_members(call, {artist.id}, artist_of(call->format(), artist),
-                        {"artist", "album", album_of});
-  });
+Task<Answer> get_artist(Call& call) {
+  const auto artist = co_await call.show_named(
+      "id", [](const home::Item& item) { return item.collection == home::Collection::artist; });
+  const auto head = artist_of(call.format(), artist);
+  co_return call.ok("artist", co_await with_members(call, head, {artist.id}, "album", album_of));
 }
 
-void get_album(const CallPtr& call) {
-  const auto is_album = [](const home::Item& item) {
-    return item.collection == home::Collection::album;
-  };
-  call->show_named("id", is_album, [call](const home::Item& album) {
-    answer_with_members(call, {album.id}, album_of(call->format(), album),
-                        {"album", "song", child_of});
-  });
+Task<Answer> get_album(Call& call) {
+  const auto album = co_await call.show_named(
+      "id", [](const home::Item& item) { return item.collection == home::Collection::album; });
+  const auto head = album_of(call.format(), album);
+  co_return call.ok("album", co_await with_members(call, head, {album.id}, "song", child_of));
 }
 
-void get_song(const CallPtr& call) {
-  call->show_named("id", is_playable, [call](const home::Item& song) {
-    call->succeed("song", child_of(call->format(), song));
-  });
+Task<Answer> get_song(Call& call) {
+  const auto song = co_await call.show_named("id", is_playable);
+  co_return call.ok("song", child_of(call.format(), song));
 }
 
-void get_genres(const CallPtr& call) {
-  const auto genres = std::make_shared<ElementList>(call->list("genre"));
-  const auto add = [call, genres](const home::Item& genre) {
-    const auto told = genre.details.tag("tracktotal");
-    std::uint32_t songs = 0;
-    std::from_chars(told.data(), told.data() + told.size(), songs);
-    genres->add(call->element()
-                    .number("songCount", songs)
-                    .number("albumCount", genre.context.child_count)
-                    .content(genre.title));
-  };
-  const Listing all{home::view_id(home::View::genres), {}, {}, short_entries_max};
-  read_list(call, all, {Span{}}, add,
-            [call, genres] { call->succeed("genres", call->element().list(*genres)); });
+Element genre_of(Format format, const home::Item& genre) {
+  const auto told = genre.details.tag("tracktotal");
+  std::uint32_t songs = 0;
+  std::from_chars(told.data(), told.data() + told.size(), songs);
+  return Element(format)
+      .number("songCount", songs)
+      .number("albumCount", genre.context.child_count)
+      .content(genre.title);
+}
+
+Task<Answer> get_genres(Call& call) {
+  const Listing genres{home::view_id(home::View::genres), {}, {}, short_entries_max};
+  co_return call.ok("genres", co_await describe_list(call, genres, "genre", genre_of));
 }
 
 }  // namespace

@@ -1,13 +1,11 @@
 #include "nodes/home/subsonic/call.hpp"
 
 #include "messages/base/text.hpp"
-#include "messages/home/library_question.hpp"
 #include "nodes/common/http/text.hpp"
 #include "nodes/common/support/text/time_text.hpp"
 
 #include <algorithm>
 #include <chrono>
-#include <variant>
 
 namespace hearth::subsonic {
 
@@ -15,10 +13,6 @@ namespace {
 
 constexpr std::size_t users_max = 4096;
 constexpr std::size_t callback_bytes_max = 128;
-
-bool is_missing(ErrorCode code) {
-  return code == ErrorCode::item_unknown || code == ErrorCode::item_gone;
-}
 
 bool is_callback_name(std::string_view name) {
   const auto is_allowed = [](char c) {
@@ -73,14 +67,6 @@ Call::Call(std::shared_ptr<ServiceState> service, http::ExchangePtr exchange)
   }
 }
 
-void Call::watch_client() {
-  exchange_->on_client_gone([weak = weak_from_this()] {
-    if (const auto self = weak.lock()) {
-      self->is_over_ = true;
-    }
-  });
-}
-
 UserState& Call::user_state() {
   auto& users = service_->users;
   const std::pair key{caller_.home, caller_.user};
@@ -90,80 +76,27 @@ UserState& Call::user_state() {
   return users[key];
 }
 
-bool Call::check_parameters() {
-  const auto& failure = parameters_.failure();
-  if (failure) {
-    fail(*failure);
+Result<void> Call::check_parameters() {
+  if (const auto& failure = parameters_.failure()) {
+    return refuse(failure->code, failure->message);
   }
-  return !failure;
+  return {};
 }
 
-void Call::ask(const home::LibraryQuestion& question, OnPage on_page, IfMissing if_missing) {
-  const auto reply = [self = shared_from_this(), done = std::move(on_page), if_missing](
-                         const home::ItemsPage* page, const Error& error) {
-    if (self->is_over_) {
-      return;
-    }
-    if (page != nullptr) {
-      self->revision_ = page->revision;
-      done(*page);
-    } else if (if_missing == IfMissing::empty_page && is_missing(error.code)) {
-      done({});
-    } else {
-      self->fail(error);
-    }
-  };
-  auto& source = *caller_.source;
-  if (const auto* change = std::get_if<home::PersonalChange>(&question)) {
-    source.record(caller_.home, *change, [reply](const Result<home::ItemsPage>& page) {
-      if (page) {
-        reply(&page.value(), Error{});
-      } else {
-        reply(nullptr, page.error());
-      }
-    });
-    return;
-  }
-  source.ask(caller_.home, question, [reply](const Result<home::LibraryAnswer>& answer) {
-    if (answer) {
-      reply(std::get_if<home::ItemsPage>(&answer.value()), Error{ErrorCode::message_malformed, ""});
-    } else {
-      reply(nullptr, answer.error());
-    }
-  });
+Error Call::refuse(FailureCode code, std::string message, unsigned http_status) {
+  refusal_ = Failure{code, std::move(message), http_status};
+  return {ErrorCode::value_invalid, refusal_->message};
 }
 
-void Call::show(const ItemId& id, OnItem on_item) {
-  ask(home::ShowItem{id}, [this, done = std::move(on_item)](const home::ItemsPage& page) {
-    if (page.items.empty()) {
-      fail(Error{ErrorCode::item_unknown, ""});
-    } else {
-      done(page.items.front());
-    }
-  });
-}
-
-void Call::show_named(std::string_view parameter, bool (*is_expected)(const home::Item&),
-                      OnItem on_item) {
+Task<home::Item> Call::show_named(std::string_view parameter,
+                                  bool (*is_expected)(const home::Item&)) {
   const auto id = parameters_.id(parameter);
-  if (!check_parameters()) {
-    return;
+  co_await check_parameters();
+  auto item = co_await library().show(id);
+  if (!is_expected(item)) {
+    co_return refuse(FailureCode::not_found, "This id belongs to another kind of item.");
   }
-  show(id, [this, is_expected, found = std::move(on_item)](const home::Item& item) {
-    if (is_expected(item)) {
-      found(item);
-    } else {
-      fail(Failure{FailureCode::not_found, "This id belongs to another kind of item."});
-    }
-  });
-}
-
-void Call::show_to_play(const ItemId& id, OnItem on_item) {
-  if (const auto known = caller().source->recall(caller().home, id, media::recent_age_max)) {
-    on_item(*known);
-  } else {
-    show(id, std::move(on_item));
-  }
+  co_return item;
 }
 
 Element Call::envelope(std::string_view status) const {
@@ -177,30 +110,31 @@ Element Call::envelope(std::string_view status) const {
   return root;
 }
 
-void Call::succeed() {
-  send(envelope("ok"), 200);
+Answer Call::ok(std::string_view name, Element body) const {
+  return std::move(envelope("ok").child(name, std::move(body)));
 }
 
-void Call::succeed(std::string_view name, Element body) {
-  send(std::move(envelope("ok").child(name, std::move(body))), 200);
+Answer Call::ok(std::string_view name, ElementList members) const {
+  return ok(name, std::move(element().list(std::move(members))));
 }
 
-void Call::succeed(const ElementList& body) {
-  send(envelope("ok").list(body), 200);
+void Call::finish(Result<Answer> answer) {
+  if (!answer) {
+    const auto failure = refusal_ ? *refusal_ : failure_of(answer.error());
+    auto error = element();
+    error.number("code", static_cast<std::uint64_t>(failure.code)).text("message", failure.message);
+    const bool needs_status = fails_by_status_ && failure.http_status == 200;
+    send(envelope("failed").child("error", error),
+         needs_status ? http_status_for(failure.code) : failure.http_status);
+  } else if (auto& document = answer.value()) {
+    send(std::move(*document), 200);
+  }
 }
 
-void Call::fail(const Failure& failure) {
-  auto error = element();
-  error.number("code", static_cast<std::uint64_t>(failure.code)).text("message", failure.message);
-  const bool needs_status = fails_by_status_ && failure.http_status == 200;
-  send(envelope("failed").child("error", error),
-       needs_status ? http_status_for(failure.code) : failure.http_status);
-}
-
-void Call::fail(const Error& error) {
+Failure Call::failure_of(const Error& error) const {
   Failure failure{FailureCode::generic,
                   error.detail.empty() ? std::string(explanation_of(error.code)) : error.detail};
-  if (is_missing(error.code)) {
+  if (media::is_missing(error)) {
     failure = {FailureCode::not_found, "No item has this id: refresh the app's library."};
   } else if (error.code == ErrorCode::not_allowed) {
     failure.code = FailureCode::not_authorized;
@@ -209,7 +143,7 @@ void Call::fail(const Error& error) {
   } else if (fails_by_status_) {
     failure.http_status = 503;
   }
-  fail(failure);
+  return failure;
 }
 
 http::Fields Call::common_fields() const {
@@ -223,9 +157,6 @@ http::Fields Call::common_fields() const {
 }
 
 void Call::send(Element root, unsigned http_status) {
-  if (std::exchange(is_over_, true)) {
-    return;
-  }
   http::Response response{http_status, common_fields(), {}};
   response.fields.add("cache-control", "no-store");
   if (http_status == 429) {

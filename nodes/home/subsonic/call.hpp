@@ -1,15 +1,16 @@
 #pragma once
 
+#include "nodes/home/media/library.hpp"
 #include "nodes/home/subsonic/element.hpp"
 #include "nodes/home/subsonic/failure.hpp"
 #include "nodes/home/subsonic/parameters.hpp"
 #include "nodes/home/subsonic/service.hpp"
 
 #include <cstdint>
-#include <functional>
 #include <list>
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <tuple>
@@ -46,33 +47,28 @@ struct ServiceState {
 
 [[nodiscard]] std::int64_t unix_now_ms();
 
-/// Call is one request, from its parameters to its answer. The callbacks that wait for the home
-/// keep it alive. Once it is answered or the client has gone, it calls no more of them.
+/// The document that a method answers with. Empty: the method has answered itself, with media.
+using Answer = std::optional<Element>;
+
+/// Call is one request, from its parameters to its answer. It outlives the task of its method, and
+/// a stream shares it.
 class Call final : public std::enable_shared_from_this<Call> {
  public:
-  using OnPage = std::function<void(const home::ItemsPage&)>;
-  using OnItem = std::function<void(const home::Item&)>;
-  /// What `ask` does when the item in question does not exist.
-  enum class IfMissing : std::uint8_t { fail, empty_page };
-
   Call(std::shared_ptr<ServiceState> service, http::ExchangePtr exchange);
 
-  void watch_client();
   void admit(Caller caller) { caller_ = std::move(caller); }
   /// For methods whose URLs go to a player, which would take an error with 200 for media.
   void fail_by_status() { fails_by_status_ = true; }
   /// Limits the lists of this call to these music folders. None: the whole library.
   void narrow_to(std::vector<ItemId> folders) { music_folders_ = std::move(folders); }
 
-  [[nodiscard]] bool is_over() const { return is_over_; }
   [[nodiscard]] Parameters& parameters() { return parameters_; }
   [[nodiscard]] const Caller& caller() const { return caller_; }
+  [[nodiscard]] media::Library library() const { return {*caller_.source, caller_.home}; }
   [[nodiscard]] const http::ExchangePtr& exchange() const { return exchange_; }
   [[nodiscard]] http::EventLoop& loop() const { return service_->loop; }
   [[nodiscard]] UserState& user_state();
   [[nodiscard]] std::list<KeptArtists>& kept_artists() { return service_->artists; }
-  /// Of the last page that the home gave.
-  [[nodiscard]] std::uint64_t revision() const { return revision_; }
   /// Zero: the whole library.
   [[nodiscard]] const std::vector<ItemId>& music_folders() const { return music_folders_; }
 
@@ -80,31 +76,29 @@ class Call final : public std::enable_shared_from_this<Call> {
   [[nodiscard]] Element element() const { return Element(format_); }
   [[nodiscard]] ElementList list(std::string_view name) const { return {format_, name}; }
 
-  /// If a parameter was missing or bad, answers with that failure and returns false.
-  [[nodiscard]] bool check_parameters();
+  /// Fails if a parameter was missing or bad.
+  [[nodiscard]] Result<void> check_parameters();
+  /// The error that a method returns so that the app is told this code and message.
+  [[nodiscard]] Error refuse(FailureCode code, std::string message, unsigned http_status = 200);
 
-  /// Asks the home, and answers the request with any error.
-  void ask(const home::LibraryQuestion& question, OnPage on_page,
-           IfMissing if_missing = IfMissing::fail);
-  void show(const ItemId& id, OnItem on_item);
-  /// Shows the item that a parameter names, and answers "not found" unless `is_expected` accepts
+  /// Shows the item that a parameter names, and fails with "not found" unless `is_expected` accepts
   /// it.
-  void show_named(std::string_view parameter, bool (*is_expected)(const home::Item&),
-                  OnItem on_item);
-  /// Like `show`, and saves the round trip if the item was listed a moment ago.
-  void show_to_play(const ItemId& id, OnItem on_item);
+  Task<home::Item> show_named(std::string_view parameter, bool (*is_expected)(const home::Item&));
 
-  void succeed();
-  void succeed(std::string_view name, Element body);
-  void succeed(const ElementList& body);
-  void fail(const Failure& failure);
-  void fail(const Error& error);
+  [[nodiscard]] Answer ok() const { return envelope("ok"); }
+  [[nodiscard]] Answer ok(std::string_view name, Element body) const;
+  /// The answer whose element `name` holds nothing but `members`.
+  [[nodiscard]] Answer ok(std::string_view name, ElementList members) const;
+
+  /// Sends what a method has returned. All errors are worded here.
+  void finish(Result<Answer> answer);
 
   /// The header fields of every answer.
   [[nodiscard]] http::Fields common_fields() const;
 
  private:
   [[nodiscard]] Element envelope(std::string_view status) const;
+  [[nodiscard]] Failure failure_of(const Error& error) const;
   void send(Element root, unsigned http_status);
 
   std::shared_ptr<ServiceState> service_;
@@ -114,11 +108,8 @@ class Call final : public std::enable_shared_from_this<Call> {
   std::string jsonp_callback_;
   Caller caller_;
   std::vector<ItemId> music_folders_;
-  std::uint64_t revision_ = 0;
+  std::optional<Failure> refusal_;
   bool fails_by_status_ = false;
-  bool is_over_ = false;
 };
-
-using CallPtr = std::shared_ptr<Call>;
 
 }  // namespace hearth::subsonic

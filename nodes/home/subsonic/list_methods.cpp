@@ -3,7 +3,6 @@
 #include "actors/library/entries/tag_values.hpp"
 #include "actors/library/names/text_folding.hpp"
 #include "messages/base/text.hpp"
-#include "messages/home/library_question.hpp"
 #include "messages/home/views.hpp"
 #include "nodes/common/http/text.hpp"
 #include "nodes/home/subsonic/entities.hpp"
@@ -13,7 +12,8 @@
 #include <algorithm>
 #include <array>
 #include <fmt/format.h>
-#include <memory>
+#include <functional>
+#include <map>
 #include <utility>
 
 namespace hearth::subsonic {
@@ -26,61 +26,25 @@ using home::view_id;
 /// The specification's limit for album and song lists.
 constexpr std::uint32_t list_size_max = 500;
 
-/// ListAnswer collects an answer that consists of one list.
-class ListAnswer : public std::enable_shared_from_this<ListAnswer> {
- public:
-  ListAnswer(CallPtr call, std::string_view name, std::string_view member, Describe describe)
-      : call_(std::move(call)), name_(name), members_(call_->list(member)), describe_(describe) {}
-
-  [[nodiscard]] const CallPtr& call() const { return call_; }
-  void add(const home::Item& item) { members_.add(describe_(call_->format(), item)); }
-  void send() { call_->succeed(name_, call_->element().list(members_)); }
-
-  void send_spans(const Listing& listing, const Spans& spans) {
-    const auto self = shared_from_this();
-    read_list(
-        call_, listing, spans, [self](const home::Item& item) { self->add(item); },
-        [self] { self->send(); });
-  }
-
-  void send_years(const Listing& listing, YearRange years, Span window) {
-    find_years(call_, listing, years, [self = shared_from_this(), listing, window](auto& spans) {
-      self->send_spans(listing, slice(spans, window));
-    });
-  }
-
-  /// Audiobooks are drawn only from a genre or a music folder that the app has named.
-  void send_random(const Listing& listing, YearRange years, std::uint32_t count) {
-    const auto self = shared_from_this();
-    const auto send_drawn = [self](const std::vector<home::Item>& items) {
-      for (const auto& item : items) {
-        self->add(item);
-      }
-      self->send();
-    };
-    const Draw draw{count, !listing.subject.is_zero() || !call_->music_folders().empty(),
-                    send_drawn};
-    find_years(call_, listing, years, [self, listing, draw](const auto& spans) {
-      read_random(self->call_, listing, spans, draw);
-    });
-  }
-
- private:
-  CallPtr call_;
-  std::string_view name_;
-  ElementList members_;
-  Describe describe_;
-};
-
-using ListAnswerPtr = std::shared_ptr<ListAnswer>;
+/// Audiobooks are drawn only from a genre or a music folder that the app has named.
+Task<std::vector<home::Item>> draw_items(Call& call, const Listing& listing, YearRange years,
+                                         std::uint32_t count) {
+  const auto spans = co_await find_years(call, listing, years);
+  co_return co_await read_random(call, listing, spans, count,
+                                 !listing.subject.is_zero() || !call.music_folders().empty());
+}
 
 Span window_of(Parameters& parameters, std::string_view count_name) {
   return {parameters.number("offset", 0),
           std::min(parameters.number(count_name, 10), list_size_max)};
 }
 
-void get_album_list(const ListAnswerPtr& answer) {
-  auto& parameters = answer->call()->parameters();
+Task<Answer> get_album_list(Call& call, std::string_view name, Describe describe) {
+  const std::map<std::string_view, View> views{
+      {"alphabeticalbyname", View::albums}, {"newest", View::recent_albums},
+      {"recent", View::played_albums},      {"frequent", View::most_played_albums},
+      {"starred", View::favourite_albums},  {"highest", View::rated_albums}};
+  auto& parameters = call.parameters();
   parameters.require("type");
   const auto type = ascii_lower(parameters.text("type"));
   const auto window = window_of(parameters, "size");
@@ -92,36 +56,33 @@ void get_album_list(const ListAnswerPtr& answer) {
   } else if (type == "bygenre") {
     parameters.require("genre");
   }
-  if (!answer->call()->check_parameters()) {
-    return;
-  }
-  const auto albums = view_id(View::albums);
-  if (type == "alphabeticalbyname" || type == "newest") {
-    answer->send_spans({type == "newest" ? view_id(View::recent_albums) : albums}, {window});
+  co_await call.check_parameters();
+  Listing albums{view_id(View::albums)};
+  Spans spans{window};
+  if (const auto view = views.find(type); view != views.end()) {
+    albums.parent = view_id(view->second);
   } else if (type == "alphabeticalbyartist") {
-    answer->send_spans({albums, {{home::SortField::artist}}}, {window});
+    albums.sort = {{home::SortField::artist}};
   } else if (type == "bygenre") {
-    const auto genre = http::trimmed(parameters.text("genre"));
-    answer->send_spans({home::group_id(home::Collection::genre, genre)}, {window});
+    albums.parent =
+        home::group_id(home::Collection::genre, http::trimmed(parameters.text("genre")));
   } else if (type == "byyear") {
+    albums.sort = {{home::SortField::date, from_year > to_year}};
     const YearRange years{std::min(from_year, to_year), std::max(from_year, to_year)};
-    answer->send_years({albums, {{home::SortField::date, from_year > to_year}}}, years, window);
+    spans = slice(co_await find_years(call, albums, years), window);
   } else if (type == "random") {
-    answer->send_random({albums}, {}, window.count);
-  } else if (type == "recent") {
-    answer->send_spans({view_id(View::played_albums)}, {window});
-  } else if (type == "frequent") {
-    answer->send_spans({view_id(View::most_played_albums)}, {window});
-  } else if (type == "starred") {
-    answer->send_spans({view_id(View::favourite_albums)}, {window});
-  } else if (type == "highest") {
-    answer->send_spans({view_id(View::rated_albums)}, {window});
+    auto drawn = call.list("album");
+    for (const auto& album : co_await draw_items(call, albums, {}, window.count)) {
+      drawn.add(describe(call.format(), album));
+    }
+    co_return call.ok(name, std::move(drawn));
   } else {
-    answer->call()->fail(
-        Failure{FailureCode::generic,
-                "The type must be random, newest, highest, frequent, recent, alphabeticalByName, "
-                "alphabeticalByArtist, starred, byYear or byGenre."});
+    co_return call.refuse(
+        FailureCode::generic,
+        "The type must be random, newest, highest, frequent, recent, alphabeticalByName, "
+        "alphabeticalByArtist, starred, byYear or byGenre.");
   }
+  co_return call.ok(name, co_await describe_list(call, albums, "album", describe, spans));
 }
 
 /// The tracks of the genre that the app has named, or else all tracks.
@@ -131,8 +92,8 @@ Listing tracks_of_genre(Parameters& parameters) {
           .subject = genre.empty() ? ItemId{} : home::group_id(home::Collection::genre, genre)};
 }
 
-void get_random_songs(const CallPtr& call) {
-  auto& parameters = call->parameters();
+Task<Answer> get_random_songs(Call& call) {
+  auto& parameters = call.parameters();
   auto tracks = tracks_of_genre(parameters);
   const YearRange years{parameters.number("fromYear", 0),
                         parameters.number("toYear", YearRange{}.last)};
@@ -140,31 +101,30 @@ void get_random_songs(const CallPtr& call) {
     tracks.sort = {{home::SortField::date}};
   }
   const auto count = window_of(parameters, "size").count;
-  if (call->check_parameters()) {
-    std::make_shared<ListAnswer>(call, "randomSongs", "song", child_of)
-        ->send_random(tracks, years, count);
+  co_await call.check_parameters();
+  auto songs = call.list("song");
+  for (const auto& song : co_await draw_items(call, tracks, years, count)) {
+    songs.add(child_of(call.format(), song));
   }
+  co_return call.ok("randomSongs", std::move(songs));
 }
 
-void get_songs_by_genre(const CallPtr& call) {
-  call->parameters().require("genre");
-  auto tracks = tracks_of_genre(call->parameters());
+Task<Answer> get_songs_by_genre(Call& call) {
+  call.parameters().require("genre");
+  auto tracks = tracks_of_genre(call.parameters());
   tracks.sort = {{home::SortField::genre}, {home::SortField::date}};
-  const auto window = window_of(call->parameters(), "count");
-  if (call->check_parameters()) {
-    std::make_shared<ListAnswer>(call, "songsByGenre", "song", child_of)
-        ->send_spans(tracks, {window});
-  }
+  const Spans window{window_of(call.parameters(), "count")};
+  co_await call.check_parameters();
+  co_return call.ok("songsByGenre", co_await describe_list(call, tracks, "song", child_of, window));
 }
 
 /// MixedAnswer collects artists, albums and songs, for apps that browse by tags or by folders.
 class MixedAnswer {
  public:
-  MixedAnswer(CallPtr call, std::string_view name, bool by_tags)
-      : call_(std::move(call)), name_(name), by_tags_(by_tags) {}
+  MixedAnswer(const Call& call, bool by_tags) : call_(call), by_tags_(by_tags) {}
 
   void add(const home::Item& item) {
-    const auto format = call_->format();
+    const auto format = call_.format();
     if (is_playable(item)) {
       songs_.add(child_of(format, item));
     } else if (item.collection == home::Collection::artist) {
@@ -174,26 +134,25 @@ class MixedAnswer {
     }
   }
 
-  void send() {
-    auto body = call_->element();
+  [[nodiscard]] Answer named(std::string_view name) && {
+    auto body = call_.element();
     body.list(std::move(artists_)).list(std::move(albums_)).list(std::move(songs_));
-    call_->succeed(name_, std::move(body));
+    return call_.ok(name, std::move(body));
   }
 
  private:
-  CallPtr call_;
-  std::string_view name_;
+  const Call& call_;
   bool by_tags_;
-  ElementList artists_ = call_->list("artist");
-  ElementList albums_ = call_->list("album");
-  ElementList songs_ = call_->list("song");
+  ElementList artists_ = call_.list("artist");
+  ElementList albums_ = call_.list("album");
+  ElementList songs_ = call_.list("song");
 };
 
-void get_starred(const CallPtr& call, std::string_view name, bool by_tags) {
-  const auto answer = std::make_shared<MixedAnswer>(call, name, by_tags);
-  read_list(
-      call, {view_id(View::favourites)}, {Span{}},
-      [answer](const home::Item& item) { answer->add(item); }, [answer] { answer->send(); });
+Task<Answer> get_starred(Call& call, std::string_view name, bool by_tags) {
+  MixedAnswer answer(call, by_tags);
+  co_await read_list(call, {view_id(View::favourites)},
+                     [&](const home::Item& item) { answer.add(item); });
+  co_return std::move(answer).named(name);
 }
 
 /// To list everything, apps send nothing, two quotation marks or an asterisk.
@@ -201,38 +160,31 @@ std::string query_of(std::string_view text) {
   return std::string(text.find_first_not_of(" \t\"'*") == std::string_view::npos ? "" : text);
 }
 
-void search_library(const CallPtr& call, std::string_view name, bool by_tags) {
-  auto& parameters = call->parameters();
+Task<Answer> search_library(Call& call, std::string_view name, bool by_tags) {
+  auto& parameters = call.parameters();
   const auto window = [&parameters](const std::string& kind) {
     return Span{parameters.number(kind + "Offset", 0), parameters.number(kind + "Count", 20)};
   };
   const std::array parts{std::pair{View::artists, window("artist")},
                          std::pair{View::albums, window("album")},
                          std::pair{View::tracks, window("song")}};
-  if (!call->check_parameters()) {
-    return;
-  }
+  co_await call.check_parameters();
   const auto query = query_of(parameters.text("query"));
-  const auto answer = std::make_shared<MixedAnswer>(call, name, by_tags);
-  const auto add = [answer](const home::Item& item) { answer->add(item); };
-  const auto pending = std::make_shared<std::size_t>(parts.size());
-  for (const auto& [view, span] : parts) {
-    read_list(call, {view_id(view), {}, query}, {span}, add, [answer, pending] {
-      if (--*pending == 0) {
-        answer->send();
-      }
-    });
-  }
+  MixedAnswer answer(call, by_tags);
+  const auto add = [&](const home::Item& item) { answer.add(item); };
+  co_await all<std::uint64_t>(parts.size(), [&](std::size_t index) {
+    const auto& [view, span] = parts.at(index);
+    return read_list(call, {view_id(view), {}, query}, add, {span});
+  });
+  co_return std::move(answer).named(name);
 }
 
 /// The oldest search. Its hits are not ranked, and each of its fields must contain its text.
-void search_fields(const CallPtr& call) {
-  auto& parameters = call->parameters();
+Task<Answer> search_fields(Call& call) {
+  auto& parameters = call.parameters();
   const Span window{parameters.number("offset", 0), parameters.number("count", 20)};
   const auto newer_than_ms = parameters.large_number("newerThan");
-  if (!call->check_parameters()) {
-    return;
-  }
+  co_await call.check_parameters();
   const auto folded = [&](auto name) { return home::fold_letters(parameters.text(name)); };
   const auto accepts = [newer_than_ms, artist = folded("artist"), album = folded("album"),
                         title = folded("title")](const home::Item& song) {
@@ -242,39 +194,33 @@ void search_fields(const CallPtr& call) {
     return std::cmp_greater_equal(song.added_at_ms, newer_than_ms) && has(song.artist, artist) &&
            has(song.album, album) && has(song.title, title);
   };
-  const auto hits = std::make_shared<std::uint32_t>(0);
-  const auto matches = std::make_shared<ElementList>(call->list("match"));
-  const auto add = [call, window, accepts, hits, matches](const home::Item& song) {
-    if (accepts(song) && (*hits)++ >= window.offset && matches->size() < window.count) {
-      matches->add(child_of(call->format(), song));
-    }
-  };
+  std::uint32_t hits = 0;
+  auto matches = call.list("match");
   const auto words = fmt::format("{} {} {} {}", parameters.text("any"), parameters.text("artist"),
                                  parameters.text("album"), parameters.text("title"));
   const Listing songs{view_id(View::tracks), {{home::SortField::title}}, query_of(words)};
-  read_list(call, songs, {Span{}}, add, [call, window, hits, matches] {
-    auto body = call->element();
-    body.number("offset", window.offset).number("totalHits", *hits).list(*matches);
-    call->succeed("searchResult", body);
+  co_await read_list(call, songs, [&](const home::Item& song) {
+    if (accepts(song) && hits++ >= window.offset && matches.size() < window.count) {
+      matches.add(child_of(call.format(), song));
+    }
   });
+  auto body = call.element();
+  body.number("offset", window.offset).number("totalHits", hits).list(matches);
+  co_return call.ok("searchResult", body);
 }
 
 }  // namespace
 
 void add_list_methods(Methods& methods) {
-  methods["getAlbumList"] = [](const CallPtr& call) {
-    get_album_list(std::make_shared<ListAnswer>(call, "albumList", "album", child_of));
-  };
-  methods["getAlbumList2"] = [](const CallPtr& call) {
-    get_album_list(std::make_shared<ListAnswer>(call, "albumList2", "album", album_of));
-  };
+  methods["getAlbumList"] = std::bind_back(get_album_list, "albumList", child_of);
+  methods["getAlbumList2"] = std::bind_back(get_album_list, "albumList2", album_of);
   methods["getRandomSongs"] = get_random_songs;
   methods["getSongsByGenre"] = get_songs_by_genre;
-  methods["getStarred"] = [](const CallPtr& call) { get_starred(call, "starred", false); };
-  methods["getStarred2"] = [](const CallPtr& call) { get_starred(call, "starred2", true); };
+  methods["getStarred"] = std::bind_back(get_starred, "starred", false);
+  methods["getStarred2"] = std::bind_back(get_starred, "starred2", true);
   methods["search"] = search_fields;
-  methods["search2"] = [](const CallPtr& call) { search_library(call, "searchResult2", false); };
-  methods["search3"] = [](const CallPtr& call) { search_library(call, "searchResult3", true); };
+  methods["search2"] = std::bind_back(search_library, "searchResult2", false);
+  methods["search3"] = std::bind_back(search_library, "searchResult3", true);
 }
 
 }  // namespace hearth::subsonic

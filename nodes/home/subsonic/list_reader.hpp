@@ -1,12 +1,11 @@
 #pragma once
-// Reads the home's lists a page at a time. An error answers the call, and `done` is not called.
+// Reads the home's lists within a call's music folders, and within the limits of an answer.
 
 #include "messages/home/list_options.hpp"
 #include "nodes/home/subsonic/call.hpp"
+#include "nodes/home/subsonic/entities.hpp"
 
-#include <cstddef>
 #include <cstdint>
-#include <functional>
 #include <limits>
 #include <string>
 #include <vector>
@@ -38,21 +37,19 @@ struct Span {
 };
 
 using Spans = std::vector<Span>;
-using Done = std::function<void()>;
 
 /// The positions that `window` selects when `spans` are put end to end.
 [[nodiscard]] Spans slice(const Spans& spans, Span window);
 
-/// The question for the first page of `span`.
-[[nodiscard]] home::LibraryQuestion page_question(const Call& call, const Listing& listing,
-                                                  Span span);
+/// The first page of `span`. Here, an unknown parent is an error.
+Task<home::ItemsPage> read_page(const Call& call, const Listing& listing, Span span);
 
-/// Calls `each` for the items of `spans`, in order.
-void read_list(const CallPtr& call, Listing listing, Spans spans, Call::OnItem each, Done done);
+/// Calls `each` for the items of `spans`, in order. Returns the revision of the last page.
+Task<std::uint64_t> read_list(Call& call, Listing listing, media::Library::OnItem each,
+                              Spans spans = {Span{}});
 
-/// Asks several questions at a time. `each` gets the index of a question and its answer, in any
-/// order. A question about a missing item gets an empty page.
-void ask_each(const CallPtr& call, std::vector<home::LibraryQuestion> questions,
-              std::function<void(std::size_t, const home::ItemsPage&)> each, Done done);
+/// The items of `spans` as elements that are named `member`.
+Task<ElementList> describe_list(Call& call, const Listing& listing, std::string_view member,
+                                Describe describe, const Spans& spans = {Span{}});
 
 }  // namespace hearth::subsonic

@@ -10,7 +10,6 @@
 #include "nodes/home/subsonic/methods.hpp"
 
 #include <fmt/format.h>
-#include <memory>
 #include <utility>
 
 namespace hearth::subsonic {
@@ -20,16 +19,11 @@ namespace {
 /// So many of the best matches are looked through for a song that has the title and lyrics.
 constexpr std::uint32_t lyrics_candidates_max = 100;
 
-void read_lyrics(const CallPtr& call, const home::Item& song,
-                 std::function<void(const media::Lyrics&)> done) {
+Task<media::Lyrics> read_lyrics(Call& call, const home::Item& song) {
   if (!song.details.has_lyrics) {
-    done({});
-    return;
+    co_return media::Lyrics{};
   }
-  media::fetch_lyrics(*call->caller().source, call->caller().home, song.id,
-                      [call, read = std::move(done)](const Result<media::Lyrics>& lyrics) {
-                        lyrics ? read(lyrics.value()) : call->fail(lyrics.error());
-                      });
+  co_return co_await media::fetch_lyrics(call.library(), song.id);
 }
 
 Element structured_lyrics(const Call& call, const home::Item& song, const media::Lyrics& lyrics) {
@@ -50,49 +44,42 @@ Element structured_lyrics(const Call& call, const home::Item& song, const media:
   return element;
 }
 
-void get_lyrics_by_song_id(const CallPtr& call) {
-  call->show_named("id", is_playable, [call](const home::Item& song) {
-    read_lyrics(call, song, [call, song](const media::Lyrics& lyrics) {
-      auto list = call->list("structuredLyrics");
-      if (!lyrics.lines.empty()) {
-        list.add(structured_lyrics(*call, song, lyrics));
-      }
-      call->succeed("lyricsList", call->element().list(list));
-    });
-  });
-}
-
-void send_plain_lyrics(const CallPtr& call, const home::Item& song) {
-  read_lyrics(call, song, [call, song](const media::Lyrics& lyrics) {
-    std::string text;
-    for (const auto& line : lyrics.lines) {
-      text.append(text.empty() ? "" : "\n").append(line.text);
-    }
-    auto body = call->element();
-    body.optional_text("artist", song.artist).optional_text("title", song.title).content(text);
-    call->succeed("lyrics", body);
-  });
+Task<Answer> get_lyrics_by_song_id(Call& call) {
+  const auto song = co_await call.show_named("id", is_playable);
+  const auto lyrics = co_await read_lyrics(call, song);
+  auto list = call.list("structuredLyrics");
+  if (!lyrics.lines.empty()) {
+    list.add(structured_lyrics(call, song, lyrics));
+  }
+  co_return call.ok("lyricsList", std::move(list));
 }
 
 /// The search only finds candidates: the title must be the same, and the credit contain the artist.
-void get_lyrics(const CallPtr& call) {
-  const auto title = http::trimmed(call->parameters().text("title"));
-  const auto artist = http::trimmed(call->parameters().text("artist"));
-  const auto song = std::make_shared<home::Item>();
-  const auto choose = [song, title = home::fold_letters(title),
+Task<Answer> get_lyrics(Call& call) {
+  const auto title = http::trimmed(call.parameters().text("title"));
+  const auto artist = http::trimmed(call.parameters().text("artist"));
+  home::Item song;
+  const auto choose = [&song, title = home::fold_letters(title),
                        artist = home::fold_letters(artist)](const home::Item& item) {
     const auto credit = item.artist.empty() ? item.context.album_artist : item.artist;
-    if (!song->details.has_lyrics && item.details.has_lyrics &&
+    if (!song.details.has_lyrics && item.details.has_lyrics &&
         home::fold_letters(item.title) == title &&
         home::fold_letters(credit).find(artist) != std::string::npos) {
-      *song = item;
+      song = item;
     }
   };
   const Listing songs{home::view_id(home::View::tracks),
                       {},
                       fmt::format("{} {}", title, artist == home::unknown_artist ? "" : artist)};
-  read_list(call, songs, {{0, title.empty() ? 0 : lyrics_candidates_max}}, choose,
-            [call, song] { send_plain_lyrics(call, *song); });
+  co_await read_list(call, songs, choose, {{0, title.empty() ? 0 : lyrics_candidates_max}});
+  const auto lyrics = co_await read_lyrics(call, song);
+  std::string text;
+  for (const auto& line : lyrics.lines) {
+    text.append(text.empty() ? "" : "\n").append(line.text);
+  }
+  auto body = call.element();
+  body.optional_text("artist", song.artist).optional_text("title", song.title).content(text);
+  co_return call.ok("lyrics", body);
 }
 
 }  // namespace

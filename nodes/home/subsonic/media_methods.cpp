@@ -27,7 +27,7 @@ constexpr std::uint32_t cover_side_max = 2048;
 /// Subsonic errors. It keeps the call, and with it the caller's source, alive for the stream.
 class MediaExchange final : public http::Exchange {
  public:
-  explicit MediaExchange(CallPtr call) : call_(std::move(call)), inner_(*call_->exchange()) {}
+  explicit MediaExchange(Call& call) : call_(call.shared_from_this()), inner_(*call.exchange()) {}
 
   void respond(http::Response response) override {
     const auto status = response.status;
@@ -37,9 +37,9 @@ class MediaExchange final : public http::Exchange {
       return;
     }
     const auto problem = input::json_or_null<nlohmann::json>(response.body);
-    call_->fail(
-        Failure{status == 404 || status == 410 ? FailureCode::not_found : FailureCode::generic,
-                problem.is_object() ? problem.value("detail", "") : ""});
+    call_->finish(call_->refuse(
+        status == 404 || status == 410 ? FailureCode::not_found : FailureCode::generic,
+        problem.is_object() ? problem.value("detail", "") : ""));
   }
 
   [[nodiscard]] const http::Request& request() const override { return inner_.request(); }
@@ -59,102 +59,82 @@ class MediaExchange final : public http::Exchange {
   }
 
  private:
-  CallPtr call_;
+  std::shared_ptr<Call> call_;
   http::Exchange& inner_;
 };
 
-void stream(const CallPtr& call) {
-  const auto id = call->parameters().id("id");
-  const auto options = read_stream_options(call->parameters());
-  if (!call->check_parameters()) {
-    return;
+Task<Answer> stream(Call& call) {
+  const auto id = call.parameters().id("id");
+  const auto options = read_stream_options(call.parameters());
+  co_await call.check_parameters();
+  const auto item = choose_version(co_await call.library().show_to_play(id), options);
+  if (!is_playable(item)) {
+    co_return call.refuse(FailureCode::not_found, "No song or film has this id.");
   }
-  call->show_to_play(id, [call, options](const home::Item& card) {
-    const auto item = choose_version(card, options);
-    if (!is_playable(item)) {
-      call->fail(Failure{FailureCode::not_found, "No song or film has this id."});
-      return;
-    }
-    media::start_exactly(*call->caller().source, call->caller().home, item,
-                         choose_rendition(item, options),
-                         [call, item](const home::Rendition& rendition) {
-                           media::Fetch fetch;
-                           fetch.rendition = rendition;
-                           serve_item(call, item, fetch, call->common_fields());
-                         });
-  });
+  media::Fetch fetch;
+  fetch.rendition =
+      co_await media::start_exactly(call.library(), item, choose_rendition(item, options));
+  co_return serve_item(call, item, fetch, call.common_fields());
 }
 
-void download(const CallPtr& call) {
-  const auto id = call->parameters().id("id");
-  if (!call->check_parameters()) {
-    return;
+Task<Answer> download(Call& call) {
+  const auto id = call.parameters().id("id");
+  co_await call.check_parameters();
+  const auto item = co_await call.library().show(id);
+  auto fields = call.common_fields();
+  if (item.kind == home::ItemKind::container) {
+    co_await media::serve_archive(call.library(), item, std::make_shared<MediaExchange>(call),
+                                  fields);
+    co_return Answer{};
   }
-  call->show(id, [call](const home::Item& item) {
-    if (item.kind == home::ItemKind::container) {
-      media::serve_archive(*call->caller().source, call->caller().home, item,
-                           std::make_shared<MediaExchange>(call), call->common_fields());
-      return;
-    }
-    auto fields = call->common_fields();
-    const auto whole = media::download_of(item);
-    fields.add("content-disposition", media::attachment_field(whole.file_name));
-    media::Fetch fetch;
-    fetch.rendition = whole.rendition;
-    if (item.kind == home::ItemKind::image && home::is_withheld(item)) {
-      fetch.rendition = {home::RenditionFormat::jpeg, media::rendered_side_max,
-                         media::rendered_side_max};
-    }
-    serve_item(call, item, fetch, std::move(fields));
-  });
+  const auto whole = media::download_of(item);
+  fields.add("content-disposition", media::attachment_field(whole.file_name));
+  media::Fetch fetch;
+  fetch.rendition = whole.rendition;
+  if (item.kind == home::ItemKind::image && home::is_withheld(item)) {
+    fetch.rendition = {home::RenditionFormat::jpeg, media::rendered_side_max,
+                       media::rendered_side_max};
+  }
+  co_return serve_item(call, item, fetch, std::move(fields));
 }
 
-/// A `side` of zero asks for a song's cover as it is stored. Older apps send the id of an album or
+/// A size of zero asks for a song's cover as it is stored. Older apps send the id of an album or
 /// artist instead of its coverArt.
-void serve_cover(const CallPtr& call, const ItemId& id, std::uint32_t side) {
-  call->show(id, [call, side](const home::Item& item) {
-    const auto& picture = item.context.picture;
-    if (picture.is_zero()) {
-      call->fail(Failure{FailureCode::not_found, "This item has no cover."});
-      return;
-    }
-    if (item.kind == home::ItemKind::container) {
-      serve_cover(call, picture, side);
-      return;
-    }
-    media::Fetch fetch;
-    if (side == 0 && item.kind == home::ItemKind::audio && !item.art_extension.empty()) {
-      fetch.part = home::StreamPart::art;
-    } else {
-      const auto bound =
-          side == 0 ? cover_side_max : std::clamp(side, cover_side_min, cover_side_max);
-      fetch.rendition = {home::RenditionFormat::jpeg, bound, bound};
-    }
-    serve_item(call, item, fetch, call->common_fields());
-  });
-}
-
-void get_cover_art(const CallPtr& call) {
-  const auto given = call->parameters().text("id");
+Task<Answer> get_cover_art(Call& call) {
+  const auto given = call.parameters().text("id");
   const auto stamped = ItemId::parse(given.substr(0, given.find('-')));  // See `cover_art_id`.
-  const auto id = stamped ? *stamped : call->parameters().id("id");
-  const auto side = call->parameters().number("size", 0);
-  if (call->check_parameters()) {
-    serve_cover(call, id, side);
+  const auto id = stamped ? *stamped : call.parameters().id("id");
+  const auto side = call.parameters().number("size", 0);
+  co_await call.check_parameters();
+  auto item = co_await call.library().show(id);
+  while (item.kind == home::ItemKind::container && !item.context.picture.is_zero()) {
+    item = co_await call.library().show(item.context.picture);
   }
+  if (item.context.picture.is_zero()) {
+    co_return call.refuse(FailureCode::not_found, "This item has no cover.");
+  }
+  media::Fetch fetch;
+  if (side == 0 && item.kind == home::ItemKind::audio && !item.art_extension.empty()) {
+    fetch.part = home::StreamPart::art;
+  } else {
+    const auto bound =
+        side == 0 ? cover_side_max : std::clamp(side, cover_side_min, cover_side_max);
+    fetch.rendition = {home::RenditionFormat::jpeg, bound, bound};
+  }
+  co_return serve_item(call, item, fetch, call.common_fields());
 }
 
 }  // namespace
 
-void serve_item(const CallPtr& call, const home::Item& item, media::Fetch fetch,
-                http::Fields fields) {
-  fetch.home = call->caller().home;
+Answer serve_item(Call& call, const home::Item& item, media::Fetch fetch, http::Fields fields) {
+  fetch.home = call.caller().home;
   fetch.item = item.id;
-  media::serve_media(call->loop(), *call->caller().source, std::move(fetch),
+  media::serve_media(call.loop(), *call.caller().source, std::move(fetch),
                      std::make_shared<MediaExchange>(call),
                      {.fields = std::move(fields),
                       .item = item,
-                      .film_stamp = std::string(call->parameters().text("stamp"))});
+                      .film_stamp = std::string(call.parameters().text("stamp"))});
+  return {};
 }
 
 void add_media_methods(Methods& methods) {

@@ -1,5 +1,5 @@
 #pragma once
-// The API's methods, in groups. Each runs for an authenticated call and answers it.
+// The API's methods, in groups. Each runs for an authenticated call, and returns its answer.
 
 #include "nodes/home/subsonic/call.hpp"
 
@@ -9,15 +9,15 @@
 
 namespace hearth::subsonic {
 
-using Method = std::function<void(const CallPtr&)>;
+using Method = std::function<Task<Answer>(Call&)>;
 using Methods = std::map<std::string_view, Method>;
 
 /// The only method that needs no credentials.
-void get_extensions(const CallPtr& call);
+Task<Answer> get_extensions(Call& call);
 
 /// Answers with the bytes of `fetch`, whose home and item it fills in. Errors become Subsonic's.
-void serve_item(const CallPtr& call, const home::Item& item, media::Fetch fetch,
-                http::Fields fields);
+[[nodiscard]] Answer serve_item(Call& call, const home::Item& item, media::Fetch fetch,
+                                http::Fields fields);
 
 void add_system_methods(Methods& methods);
 void add_browsing_methods(Methods& methods);

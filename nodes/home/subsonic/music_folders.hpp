@@ -5,7 +5,6 @@
 #include "nodes/home/subsonic/call.hpp"
 
 #include <cstdint>
-#include <functional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -20,12 +19,11 @@ struct MusicFolder {
 };
 
 /// There is always at least one.
-void list_music_folders(const CallPtr& call,
-                        std::function<void(const std::vector<MusicFolder>&)> done);
+Task<std::vector<MusicFolder>> list_music_folders(Call& call);
 
-/// Finds the folders with these numbers, or answers "not found". No number, -1, 0 and 1 always
+/// Finds the folders with these numbers, or fails with "not found". No number, -1, 0 and 1 always
 /// stand for the whole library, which gives an empty list.
-void find_music_folders(const CallPtr& call, const std::vector<std::string_view>& numbers,
-                        std::function<void(const std::vector<MusicFolder>&)> done);
+Task<std::vector<MusicFolder>> find_music_folders(Call& call,
+                                                  const std::vector<std::string_view>& numbers);
 
 }  // namespace hearth::subsonic

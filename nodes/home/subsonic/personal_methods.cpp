@@ -10,7 +10,7 @@
 #include <algorithm>
 #include <charconv>
 #include <fmt/format.h>
-#include <memory>
+#include <functional>
 #include <utility>
 
 namespace hearth::subsonic {
@@ -25,71 +25,70 @@ constexpr std::size_t marks_per_request_max = 10'000;
 /// A song counts as playing for so long after its end, to allow for pauses.
 constexpr std::int64_t playing_grace_ms = 600'000;
 
-void record_change(const CallPtr& call, const home::PersonalCommand& command) {
-  if (call->check_parameters()) {
-    call->ask(PersonalChange{command},
-              [call](const home::ItemsPage& /*page*/) { call->succeed(); });
-  }
+Task<Answer> record_change(Call& call, home::PersonalCommand command) {
+  co_await call.check_parameters();
+  co_await call.library().record({std::move(command)});
+  co_return call.ok();
 }
 
-bool check_marks(const CallPtr& call, std::size_t count) {
+Result<void> check_marks(Call& call, std::size_t count) {
   if (count == 0) {
-    call->parameters().require("id");
+    call.parameters().require("id");
   } else if (count > marks_per_request_max) {
-    call->parameters().reject(
+    call.parameters().reject(
         FailureCode::generic,
         fmt::format("A request marks at most {} items: send fewer.", marks_per_request_max));
   }
-  return call->check_parameters();
+  return call.check_parameters();
 }
 
-/// Asks about items, and goes on if at least `required` of them exist. A view cannot be marked.
-void ask_about_items(const CallPtr& call, std::vector<home::LibraryQuestion> questions,
-                     std::size_t required, const Done& go_on) {
-  const auto found = std::make_shared<std::size_t>(0);
-  const auto count = [found](std::size_t /*index*/, const home::ItemsPage& page) {
-    *found += page.items.empty() || home::view_with_id(page.items.front().id) ? 0U : 1U;
-  };
-  ask_each(call, std::move(questions), count, [call, found, required, go_on] {
-    if (*found >= required) {
-      go_on();
-    } else {
-      call->fail(Error{ErrorCode::item_unknown, ""});
-    }
+/// Whether the answer is about an item that exists. A view cannot be marked.
+Task<bool> finds_item(Task<home::ItemsPage> asked) {
+  const auto page = co_await media::unless_missing(std::move(asked));
+  co_return !page.items.empty() && !home::view_with_id(page.items.front().id);
+}
+
+/// Makes all changes, and succeeds if at least one of their items exists.
+Task<Answer> record_marks(Call& call, const std::vector<PersonalChange>& changes) {
+  const auto found = co_await all<bool>(changes.size(), [&](std::size_t index) {
+    return finds_item(call.library().record(changes[index]));
   });
+  if (!std::ranges::contains(found, true)) {
+    co_return Error{ErrorCode::item_unknown, ""};
+  }
+  co_return call.ok();
 }
 
 /// Several items are looked up first, so that a request with one unknown id changes none.
-template <class Command>
-void set_stars(const CallPtr& call) {
-  std::vector<home::LibraryQuestion> lookups;
-  std::vector<home::LibraryQuestion> changes;
+Task<Answer> set_stars(Call& call, bool is_starred) {
+  std::vector<PersonalChange> changes;
   for (const auto* name : {"id", "albumId", "artistId"}) {
-    for (const auto& id : call->parameters().ids(name)) {
-      lookups.emplace_back(home::ShowItem{.item = id, .follows_heirs = true});
-      changes.emplace_back(PersonalChange{Command{id}});
+    for (const auto& id : call.parameters().ids(name)) {
+      changes.push_back(is_starred ? PersonalChange{home::AddFavourite{id}}
+                                   : PersonalChange{home::RemoveFavourite{id}});
     }
   }
-  if (lookups.size() == 1) {
-    lookups.clear();
+  co_await check_marks(call, changes.size());
+  const auto found =
+      co_await all<bool>(changes.size() == 1 ? 0 : changes.size(), [&](std::size_t index) {
+        return finds_item(call.library().ask(
+            home::ShowItem{.item = changes[index].target(), .follows_heirs = true}));
+      });
+  if (std::ranges::contains(found, false)) {
+    co_return Error{ErrorCode::item_unknown, ""};
   }
-  if (check_marks(call, changes.size())) {
-    const auto required = lookups.size();
-    ask_about_items(call, std::move(lookups), required, [call, changes = std::move(changes)] {
-      ask_about_items(call, changes, 1, [call] { call->succeed(); });
-    });
-  }
+  co_return co_await record_marks(call, changes);
 }
 
-void set_rating(const CallPtr& call) {
-  auto& parameters = call->parameters();
+Task<Answer> set_rating(Call& call) {
+  auto& parameters = call.parameters();
   home::SetRating change{parameters.id("id")};
   parameters.require("rating");
   change.stars = parameters.number("rating", 0);
   if (change.stars > home::rating_max) {
     parameters.reject(FailureCode::generic, "The rating must be 1 to 5, or 0 to remove it.");
   }
-  record_change(call, change);
+  return record_change(call, change);
 }
 
 /// Zero, which means now, for a time that is unreadable or still to come: the play itself counts.
@@ -102,11 +101,11 @@ std::int64_t play_time_ms(std::string_view text) {
   return time <= unix_now_ms() ? time : 0;
 }
 
-void count_plays(const CallPtr& call) {
-  const auto times = call->parameters().texts("time");
-  std::vector<home::LibraryQuestion> changes;
+Task<Answer> count_plays(Call& call) {
+  const auto times = call.parameters().texts("time");
+  std::vector<PersonalChange> changes;
   std::size_t given = 0;
-  for (const auto& id : call->parameters().ids("id")) {
+  for (const auto& id : call.parameters().ids("id")) {
     // Apps send a scrobble when a listener leaves a book, and delete bookmarks themselves.
     PersonalChange play{home::CountPlay{.item = id, .keeps_position = true}};
     play.made_at_ms = given < times.size() ? play_time_ms(times[given]) : 0;
@@ -116,84 +115,74 @@ void count_plays(const CallPtr& call) {
     }
   }
   // An app repeats a batch that failed, so one deleted song would count the others again.
-  if (check_marks(call, given)) {
-    ask_about_items(call, std::move(changes), 1, [call] { call->succeed(); });
-  }
+  co_await check_marks(call, given);
+  co_return co_await record_marks(call, changes);
 }
 
-void scrobble(const CallPtr& call) {
-  auto& parameters = call->parameters();
+Task<Answer> scrobble(Call& call) {
+  auto& parameters = call.parameters();
   if (parameters.flag("submission", true)) {
-    count_plays(call);
-    return;
+    co_return co_await count_plays(call);
   }
   const auto id = parameters.id("id");
-  if (call->check_parameters()) {
-    call->show(id, [call](const home::Item& song) {
-      auto& user = call->user_state();
-      user.playing = song.id;
-      user.playing_since_ms = unix_now_ms();
-      user.player = call->parameters().text("c").substr(0, player_name_bytes_max);
-      call->succeed();
-    });
-  }
+  co_await call.check_parameters();
+  const auto song = co_await call.library().show(id);
+  auto& user = call.user_state();
+  user.playing = song.id;
+  user.playing_since_ms = unix_now_ms();
+  user.player = parameters.text("c").substr(0, player_name_bytes_max);
+  co_return call.ok();
 }
 
-void get_now_playing(const CallPtr& call) {
-  const auto user = call->user_state();
-  const auto send = [call, user](const home::ItemsPage& page) {
+Task<Answer> get_now_playing(Call& call) {
+  const auto user = call.user_state();
+  auto entries = call.list("entry");
+  if (!user.playing.is_zero()) {
+    const auto song = co_await media::unless_missing(call.library().show(user.playing));
     const auto elapsed_ms = std::max<std::int64_t>(unix_now_ms() - user.playing_since_ms, 0);
-    auto entries = call->list("entry");
-    for (const auto& song : page.items) {
-      if (is_playable(song) && std::cmp_less(elapsed_ms - playing_grace_ms, song.duration_ms)) {
-        entries.add(child_of(call->format(), song)
-                        .text("username", call->caller().user)
-                        .number("minutesAgo", static_cast<std::uint64_t>(elapsed_ms / 60'000))
-                        .number("playerId", 1)
-                        .text("playerName", user.player));
-      }
+    if (!song.id.is_zero() && is_playable(song) &&
+        std::cmp_less(elapsed_ms - playing_grace_ms, song.duration_ms)) {
+      entries.add(child_of(call.format(), song)
+                      .text("username", call.caller().user)
+                      .number("minutesAgo", static_cast<std::uint64_t>(elapsed_ms / 60'000))
+                      .number("playerId", 1)
+                      .text("playerName", user.player));
     }
-    call->succeed("nowPlaying", call->element().list(entries));
-  };
-  if (user.playing.is_zero()) {
-    send({});
-  } else {
-    call->ask(home::ShowItem{user.playing}, send, Call::IfMissing::empty_page);
   }
+  co_return call.ok("nowPlaying", std::move(entries));
 }
 
-void get_bookmarks(const CallPtr& call) {
-  const auto bookmarks = std::make_shared<ElementList>(call->list("bookmark"));
-  const auto add = [call, bookmarks](const home::Item& item) {
+Task<Answer> get_bookmarks(Call& call) {
+  auto bookmarks = call.list("bookmark");
+  co_await read_list(call, {home::view_id(home::View::resume)}, [&](const home::Item& item) {
     const auto& marks = item.context.marks;
     if (is_playable(item)) {
-      bookmarks->add(call->element()
-                         .number("position", marks.position_ms)
-                         .text("username", call->caller().user)
-                         .time("created", marks.played_at_ms)
-                         .time("changed", marks.played_at_ms)
-                         .child("entry", child_of(call->format(), item)));
+      bookmarks.add(call.element()
+                        .number("position", marks.position_ms)
+                        .text("username", call.caller().user)
+                        .time("created", marks.played_at_ms)
+                        .time("changed", marks.played_at_ms)
+                        .child("entry", child_of(call.format(), item)));
     }
-  };
-  read_list(call, {home::view_id(home::View::resume)}, {Span{}}, add,
-            [call, bookmarks] { call->succeed("bookmarks", call->element().list(*bookmarks)); });
+  });
+  co_return call.ok("bookmarks", std::move(bookmarks));
 }
 
-void create_bookmark(const CallPtr& call) {
-  auto& parameters = call->parameters();
+Task<Answer> create_bookmark(Call& call) {
+  auto& parameters = call.parameters();
   home::SetPosition change{parameters.id("id")};
   parameters.require("position");
   // To the home, position 0 means that there is no bookmark.
   change.position_ms = std::max<std::uint64_t>(parameters.large_number("position"), 1);
   change.is_bookmark = true;
-  record_change(call, change);
+  return record_change(call, change);
 }
 
 /// How a method names the queue's current song.
 enum class CurrentBy : std::uint8_t { id, index };
 
-void save_queue(const CallPtr& call, CurrentBy current_by) {
-  auto& parameters = call->parameters();
+Task<Answer> save_queue(Call& call, CurrentBy current_by) {
+  auto& parameters = call.parameters();
   home::SaveQueue change{parameters.ids("id")};
   if (const auto app = parameters.text("c"); check_new_name(app)) {
     change.app = app;
@@ -214,72 +203,62 @@ void save_queue(const CallPtr& call, CurrentBy current_by) {
                         "The current song must be one of the queue, counted from 0.");
     }
   }
-  record_change(call, change);
+  return record_change(call, change);
 }
 
 /// The queue without its photos. If a photo is current, the next song takes its place.
-struct SongQueue {
-  ElementList entries;
+Task<Answer> get_queue(Call& call, CurrentBy current_by) {
+  const auto stored = co_await call.library().show(home::view_id(home::View::queue));
+  auto entries = call.list("entry");
   std::uint32_t read = 0;
   std::size_t current_index = 0;
-  ItemId current = {};
+  ItemId current;
   bool has_reached_current = false;
-};
-
-void send_queue(const CallPtr& call, const home::Item& stored, CurrentBy current_by) {
-  const auto queue = std::make_shared<SongQueue>(SongQueue{call->list("entry")});
-  const auto add = [call, queue, playing = stored.context.queue_index](const home::Item& item) {
-    const bool is_at_or_past_current = queue->read++ >= playing;
+  co_await read_list(call, {stored.id}, [&](const home::Item& item) {
+    const bool is_at_or_past_current = read++ >= stored.context.queue_index;
     if (!is_playable(item)) {
       return;
     }
-    if (!queue->has_reached_current) {
-      queue->current_index = queue->entries.size();
-      queue->current = item.id;
-      queue->has_reached_current = is_at_or_past_current;
+    if (!has_reached_current) {
+      current_index = entries.size();
+      current = item.id;
+      has_reached_current = is_at_or_past_current;
     }
-    queue->entries.add(child_of(call->format(), item));
-  };
-  const auto send = [call, queue, current_by, marks = stored.context.marks,
-                     app = stored.context.playlist.author] {
-    auto body = call->element();
-    if (queue->entries.size() != 0 && current_by == CurrentBy::id) {
-      body.text("current", to_text(queue->current));
-    } else if (queue->entries.size() != 0) {
-      body.number("currentIndex", queue->current_index);
-    }
-    body.number("position", marks.position_ms)
-        .text("username", call->caller().user)
-        .time("changed", marks.played_at_ms)
-        .text("changedBy", app.empty() ? "Hearth" : app)
-        .list(queue->entries);
-    call->succeed(current_by == CurrentBy::id ? "playQueue" : "playQueueByIndex", body);
-  };
-  read_list(call, {stored.id}, {Span{}}, add, send);
-}
-
-void get_queue(const CallPtr& call, CurrentBy current_by) {
-  call->show(home::view_id(home::View::queue),
-             [call, current_by](const home::Item& queue) { send_queue(call, queue, current_by); });
+    entries.add(child_of(call.format(), item));
+  });
+  auto body = call.element();
+  if (entries.size() != 0 && current_by == CurrentBy::id) {
+    body.text("current", to_text(current));
+  } else if (entries.size() != 0) {
+    body.number("currentIndex", current_index);
+  }
+  const auto& app = stored.context.playlist.author;
+  body.number("position", stored.context.marks.position_ms)
+      .text("username", call.caller().user)
+      .time("changed", stored.context.marks.played_at_ms)
+      .text("changedBy", app.empty() ? "Hearth" : app)
+      .list(std::move(entries));
+  co_return call.ok(current_by == CurrentBy::id ? "playQueue" : "playQueueByIndex",
+                    std::move(body));
 }
 
 }  // namespace
 
 void add_personal_methods(Methods& methods) {
-  methods["star"] = set_stars<home::AddFavourite>;
-  methods["unstar"] = set_stars<home::RemoveFavourite>;
+  methods["star"] = std::bind_back(set_stars, true);
+  methods["unstar"] = std::bind_back(set_stars, false);
   methods["setRating"] = set_rating;
   methods["scrobble"] = scrobble;
   methods["getNowPlaying"] = get_now_playing;
   methods["getBookmarks"] = get_bookmarks;
   methods["createBookmark"] = create_bookmark;
-  methods["deleteBookmark"] = [](const CallPtr& call) {
-    record_change(call, home::SetPosition{call->parameters().id("id")});
+  methods["deleteBookmark"] = [](Call& call) {
+    return record_change(call, home::SetPosition{call.parameters().id("id")});
   };
-  methods["getPlayQueue"] = [](const CallPtr& call) { get_queue(call, CurrentBy::id); };
-  methods["getPlayQueueByIndex"] = [](const CallPtr& call) { get_queue(call, CurrentBy::index); };
-  methods["savePlayQueue"] = [](const CallPtr& call) { save_queue(call, CurrentBy::id); };
-  methods["savePlayQueueByIndex"] = [](const CallPtr& call) { save_queue(call, CurrentBy::index); };
+  methods["getPlayQueue"] = std::bind_back(get_queue, CurrentBy::id);
+  methods["getPlayQueueByIndex"] = std::bind_back(get_queue, CurrentBy::index);
+  methods["savePlayQueue"] = std::bind_back(save_queue, CurrentBy::id);
+  methods["savePlayQueueByIndex"] = std::bind_back(save_queue, CurrentBy::index);
 }
 
 }  // namespace hearth::subsonic

@@ -10,7 +10,6 @@
 #include "nodes/home/subsonic/methods.hpp"
 
 #include <algorithm>
-#include <memory>
 #include <set>
 #include <utility>
 
@@ -60,42 +59,42 @@ Element playlist_of(Call& call, const home::Item& playlist, std::size_t song_cou
   return element;
 }
 
-void send_playlist(const CallPtr& call, const home::Item& playlist) {
-  const auto entries = std::make_shared<ElementList>(call->list("entry"));
-  const auto add = [call, entries](const home::Item& item) {
+Task<Answer> describe_playlist(Call& call, const home::Item& playlist) {
+  auto entries = call.list("entry");
+  co_await read_list(call, {playlist.id}, [&](const home::Item& item) {
     if (is_playable(item)) {
-      entries->add(child_of(call->format(), item));
+      entries.add(child_of(call.format(), item));
     }
-  };
-  read_list(call, {playlist.id}, {Span{}}, add, [call, entries, playlist] {
-    call->succeed("playlist", playlist_of(*call, playlist, entries->size()).list(*entries));
   });
+  co_return call.ok("playlist", playlist_of(call, playlist, entries.size()).list(entries));
 }
 
 enum class PlaylistUse : std::uint8_t { read, write, change_entries };
 
-void with_playlist(const CallPtr& call, std::string_view parameter, PlaylistUse use,
-                   Call::OnItem on_playlist) {
-  const auto id = call->parameters().id(parameter);
-  if (!call->check_parameters()) {
-    return;
+Task<home::Item> find_playlist(Call& call, std::string_view parameter, PlaylistUse use) {
+  const auto id = call.parameters().id(parameter);
+  co_await call.check_parameters();
+  auto item = co_await call.library().show(id);
+  if (!is_playlist(item)) {
+    co_return call.refuse(FailureCode::not_found, "No playlist has this id.");
   }
-  call->show(id, [call, use, found = std::move(on_playlist)](const home::Item& item) {
-    const bool is_file = item.collection == home::Collection::playlist_file;
-    if (!is_playlist(item)) {
-      call->fail(Failure{FailureCode::not_found, "No playlist has this id."});
-    } else if (is_file && use != PlaylistUse::read) {
-      call->fail(Failure{FailureCode::not_authorized,
-                         "This playlist is a file in the library: edit it on the disk."});
-    } else if (item.context.playlist.is_foreign && use != PlaylistUse::read) {
-      call->fail(Failure{FailureCode::not_authorized, "Only its owner can change this playlist."});
-    } else if (!item.context.playlist.rules.empty() && use == PlaylistUse::change_entries) {
-      call->fail(Failure{FailureCode::not_authorized,
-                         "Rules choose the songs of this playlist: edit them in Hearth's app."});
-    } else {
-      found(item);
-    }
-  });
+  if (item.collection == home::Collection::playlist_file && use != PlaylistUse::read) {
+    co_return call.refuse(FailureCode::not_authorized,
+                          "This playlist is a file in the library: edit it on the disk.");
+  }
+  if (item.context.playlist.is_foreign && use != PlaylistUse::read) {
+    co_return call.refuse(FailureCode::not_authorized, "Only its owner can change this playlist.");
+  }
+  if (!item.context.playlist.rules.empty() && use == PlaylistUse::change_entries) {
+    co_return call.refuse(FailureCode::not_authorized,
+                          "Rules choose the songs of this playlist: edit them in Hearth's app.");
+  }
+  co_return item;
+}
+
+Task<Answer> get_playlist(Call& call) {
+  const auto playlist = co_await find_playlist(call, "id", PlaylistUse::read);
+  co_return co_await describe_playlist(call, playlist);
 }
 
 /// Checking the name first keeps a bad one from leaving half of an update behind.
@@ -107,68 +106,48 @@ std::string playlist_name(Parameters& parameters) {
   return name;
 }
 
-/// Makes `change`, and then renames the playlist unless `name` is empty or already its name. If
-/// the change's revision is stale, `again` is called instead.
-void change_playlist(const CallPtr& call, const home::PersonalCommand& change,
-                     const std::string& name, const Call::OnItem& done, const Done& again = {}) {
-  const auto on_changed = [call, name, done, again](const Result<home::ItemsPage>& page) {
-    if (!page && page.error().code == ErrorCode::item_changed && again) {
-      again();
-    } else if (!page) {
-      call->fail(page.error());
-    } else if (page.value().items.empty()) {
-      call->fail(Error{ErrorCode::item_gone, ""});
-    } else if (const auto& playlist = page.value().items.front();
-               name.empty() || name == playlist.title) {
-      done(playlist);
-    } else {
-      change_playlist(call, home::EditPlaylist{playlist.id, name}, {}, done);
-    }
-  };
-  call->caller().source->record(call->caller().home, {change}, on_changed);
+/// Renames the playlist that a change has answered with, unless `name` is empty or its name.
+Task<home::Item> rename_changed(Call& call, home::ItemsPage changed, const std::string& name) {
+  if (!changed.items.empty() && !name.empty() && name != changed.items.front().title) {
+    changed = co_await call.library().record({home::EditPlaylist{changed.items.front().id, name}});
+  }
+  if (changed.items.empty()) {
+    co_return Error{ErrorCode::item_gone, ""};
+  }
+  co_return changed.items.front();
 }
 
-void get_playlists(const CallPtr& call) {
-  if (const auto user = ascii_lower(call->parameters().text("username"));
-      !user.empty() && user != ascii_lower(call->caller().user)) {
-    call->fail(Failure{FailureCode::not_authorized, "An app can ask only about its own user."});
-    return;
+Task<Answer> get_playlists(Call& call) {
+  if (const auto user = ascii_lower(call.parameters().text("username"));
+      !user.empty() && user != ascii_lower(call.caller().user)) {
+    co_return call.refuse(FailureCode::not_authorized, "An app can ask only about its own user.");
   }
-  const auto playlists = std::make_shared<ElementList>(call->list("playlist"));
-  const auto add = [call, playlists](const home::Item& playlist) {
+  auto playlists = call.list("playlist");
+  co_await read_list(call, {home::view_id(home::View::playlists)}, [&](const home::Item& playlist) {
     if (playlist.details.tag("media") != "photos") {
-      playlists->add(playlist_of(*call, playlist, playlist.context.child_count));
+      playlists.add(playlist_of(call, playlist, playlist.context.child_count));
     }
-  };
-  read_list(call, {home::view_id(home::View::playlists)}, {Span{}}, add,
-            [call, playlists] { call->succeed("playlists", call->element().list(*playlists)); });
+  });
+  co_return call.ok("playlists", std::move(playlists));
 }
 
-void create_playlist(const CallPtr& call) {
-  auto& parameters = call->parameters();
-  const auto name = playlist_name(parameters);
+Task<Answer> create_playlist(Call& call) {
+  auto& parameters = call.parameters();
+  auto name = playlist_name(parameters);
   const auto songs = parameters.ids("songId");
-  const auto send = [call](const home::Item& playlist) { send_playlist(call, playlist); };
+  home::PersonalChange change;
   if (parameters.has("playlistId")) {
-    with_playlist(call, "playlistId", PlaylistUse::change_entries,
-                  [call, name, songs, send](auto& known) {
-                    change_playlist(call, home::ReplaceEntries{known.id, songs}, name, send);
-                  });
-    return;
+    const auto known = co_await find_playlist(call, "playlistId", PlaylistUse::change_entries);
+    change.command = home::ReplaceEntries{known.id, songs};
+  } else {
+    parameters.require("name");
+    co_await call.check_parameters();
+    change.command = home::CreatePlaylist{std::exchange(name, {}), songs};
   }
-  parameters.require("name");
-  if (call->check_parameters()) {
-    change_playlist(call, home::CreatePlaylist{name, songs}, {}, send);
-  }
+  auto changed = co_await call.library().record(change);
+  const auto playlist = co_await rename_changed(call, std::move(changed), name);
+  co_return co_await describe_playlist(call, playlist);
 }
-
-struct PlaylistUpdate {
-  std::string name;
-  std::vector<ItemId> added;
-  std::set<std::uint32_t> removed;  ///< Positions among the entries that an app is shown.
-  home::PlaylistEdit edit;
-  int attempt = 1;
-};
 
 home::PlaylistEdit playlist_edit(Parameters& parameters) {
   home::PlaylistEdit edit{.sets_sharing = parameters.has("public"),
@@ -182,73 +161,54 @@ home::PlaylistEdit playlist_edit(Parameters& parameters) {
   return edit;
 }
 
-void remove_entries(const CallPtr& call, const home::Item& playlist, const PlaylistUpdate& update) {
-  const auto again = [call, id = playlist.id, next = update]() mutable {
-    if (next.attempt++ == home::playlist_edit_attempts_max) {
-      call->fail(Failure{FailureCode::generic, "The playlist keeps changing: try again."});
-    } else {
-      call->show(id, [call, next](const home::Item& now) { remove_entries(call, now, next); });
-    }
-  };
-  const auto kept = std::make_shared<std::vector<ItemId>>();
-  const auto shown = std::make_shared<std::uint32_t>(0);
-  const auto keep = [kept, shown, removed = update.removed](const home::Item& item) {
-    if (!is_playable(item) || !removed.contains((*shown)++)) {
-      kept->push_back(item.id);
-    }
-  };
-  const Listing entries{.parent = playlist.id, .form = {.is_brief = true}};
-  read_list(call, entries, {Span{}}, keep, [call, playlist, update, kept, shown, again] {
-    if (*update.removed.rbegin() >= *shown) {
-      call->fail(Failure{FailureCode::not_found,
-                         "The playlist has no entry at this index: refresh it and try again."});
-      return;
-    }
-    kept->insert(kept->end(), update.added.begin(), update.added.end());
-    change_playlist(
-        call,
-        home::ReplaceEntries{.playlist = playlist.id,
-                             .items = *kept,
-                             .edit = update.edit,
-                             .revision = home::revision_of(playlist.context.playlist)},
-        update.name, [call](const home::Item& /*playlist*/) { call->succeed(); }, again);
-  });
-}
-
-void update_playlist(const CallPtr& call) {
-  auto& parameters = call->parameters();
-  const auto removed = parameters.numbers("songIndexToRemove");
-  const PlaylistUpdate wanted{playlist_name(parameters),
-                              parameters.ids("songIdToAdd"),
-                              {removed.begin(), removed.end()},
-                              playlist_edit(parameters)};
+Task<Answer> update_playlist(Call& call) {
+  auto& parameters = call.parameters();
+  // These are positions among the entries that an app is shown.
+  const std::set removed(std::from_range, parameters.numbers("songIndexToRemove"));
+  const auto name = playlist_name(parameters);
+  const auto added = parameters.ids("songIdToAdd");
+  const auto edit = playlist_edit(parameters);
   const auto use =
-      wanted.added.empty() && removed.empty() ? PlaylistUse::write : PlaylistUse::change_entries;
-  with_playlist(call, "playlistId", use, [call, wanted](const home::Item& known) {
-    if (wanted.removed.empty()) {
-      change_playlist(call, home::AppendEntries{known.id, wanted.added, wanted.edit}, wanted.name,
-                      [call](const home::Item& /*playlist*/) { call->succeed(); });
-    } else {
-      remove_entries(call, known, wanted);
+      added.empty() && removed.empty() ? PlaylistUse::write : PlaylistUse::change_entries;
+  const auto playlist = co_await find_playlist(call, "playlistId", use);
+  const auto rewrite = [&](const std::vector<home::Item>& entries,
+                           home::ReplaceEntries& command) -> Result<void> {
+    std::uint32_t shown = 0;
+    for (const auto& entry : entries) {
+      if (!is_playable(entry) || !removed.contains(shown++)) {
+        command.items.push_back(entry.id);
+      }
     }
-  });
+    if (*removed.rbegin() >= shown) {
+      return call.refuse(FailureCode::not_found,
+                         "The playlist has no entry at this index: refresh it and try again.");
+    }
+    command.items.append_range(added);
+    command.edit = edit;
+    return {};
+  };
+  auto change = removed.empty()
+                    ? call.library().record({home::AppendEntries{playlist.id, added, edit}})
+                    : call.library().edit_playlist(playlist, rewrite);
+  const auto changed = co_await std::move(change).result();
+  if (!changed && changed.error().code == ErrorCode::item_changed) {
+    co_return call.refuse(FailureCode::generic, "The playlist keeps changing: try again.");
+  }
+  co_await rename_changed(call, co_await changed, name);
+  co_return call.ok();
 }
 
-void delete_playlist(const CallPtr& call) {
-  with_playlist(call, "id", PlaylistUse::write, [call](const home::Item& playlist) {
-    call->ask(home::PersonalChange{home::DeletePlaylist{playlist.id}},
-              [call](const home::ItemsPage& /*page*/) { call->succeed(); });
-  });
+Task<Answer> delete_playlist(Call& call) {
+  const auto playlist = co_await find_playlist(call, "id", PlaylistUse::write);
+  co_await call.library().record({home::DeletePlaylist{playlist.id}});
+  co_return call.ok();
 }
 
 }  // namespace
 
 void add_playlist_methods(Methods& methods) {
   methods["getPlaylists"] = get_playlists;
-  methods["getPlaylist"] = [](const CallPtr& call) {
-    with_playlist(call, "id", PlaylistUse::read,
-                  [call](const home::Item& playlist) { send_playlist(call, playlist); });
-  };
+  methods["getPlaylist"] = get_playlist;
   methods["createPlaylist"] = create_playlist;
   methods["updatePlaylist"] = update_playlist;
   methods["deletePlaylist"] = delete_playlist;

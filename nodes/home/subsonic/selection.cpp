@@ -1,12 +1,10 @@
 #include "nodes/home/subsonic/selection.hpp"
 
-#include "messages/home/library_question.hpp"
 #include "messages/seal/random.hpp"
 
 #include <algorithm>
 #include <iterator>
 #include <map>
-#include <memory>
 #include <random>
 #include <set>
 #include <utility>
@@ -25,6 +23,7 @@ constexpr std::uint32_t tried_blocks_max = 2000;
 /// Where an item's year lies, seen from the wanted range.
 enum class Era : std::uint8_t { unknown, early, wanted, late };
 
+/// By position. It includes both ends of the list.
 using Eras = std::map<std::uint32_t, Era>;
 
 Era era_of(const home::Item& item, YearRange years) {
@@ -33,14 +32,6 @@ Era era_of(const home::Item& item, YearRange years) {
   }
   return item.details.year > years.last ? Era::late : Era::wanted;
 }
-
-struct Bisection {
-  CallPtr call;
-  Listing listing;
-  YearRange years;
-  std::function<void(const Spans&)> done;
-  Eras eras = {};  ///< By position. It includes both ends.
-};
 
 Spans wanted_spans(const Eras& eras) {
   Spans spans;
@@ -70,98 +61,71 @@ Spans probes_of(const Eras& eras) {
   return probes;
 }
 
-void probe(const std::shared_ptr<Bisection>& search, const Spans& probes) {
-  if (probes.empty()) {
-    search->done(wanted_spans(search->eras));
-    return;
-  }
-  std::vector<home::LibraryQuestion> questions;
-  for (const auto span : probes) {
-    questions.push_back(page_question(*search->call, search->listing, span));
-  }
-  const auto note = [search, probes](std::size_t index, const home::ItemsPage& page) {
-    auto position = probes[index].offset;
-    search->eras.try_emplace(position);  // The search must also end if the list has shrunk.
-    for (const auto& item : page.items) {
-      search->eras[position++] = era_of(item, search->years);
-    }
-  };
-  ask_each(search->call, std::move(questions), note,
-           [search] { probe(search, probes_of(search->eras)); });
-}
-
-struct Sample {
-  CallPtr call;
-  Listing listing;
-  Spans spans;
-  Draw draw;
-  std::uint32_t block_size = 1;
-  std::uint32_t blocks = 0;
-  std::set<std::uint32_t> drawn = {};
-  std::vector<home::Item> items = {};
-};
-
-/// Draws further blocks until there are enough items, or enough blocks were tried.
-void draw_blocks(const std::shared_ptr<Sample>& sample) {
-  auto& items = sample->items;
-  const auto count = sample->draw.count;
-  const auto blocks_max = std::min(sample->blocks, tried_blocks_max);
-  std::mt19937_64 random(seal::random_u64());
-  if (items.size() >= count || sample->drawn.size() == blocks_max) {
-    std::ranges::shuffle(items, random);
-    items.resize(std::min<std::size_t>(items.size(), count));
-    sample->draw.done(items);
-    return;
-  }
-  // Each round at least doubles the sample, so that there are few of them.
-  const auto wanted = std::min<std::size_t>(
-      blocks_max, std::max<std::size_t>(count / sample->block_size + 1, 2 * sample->drawn.size()));
-  std::vector<home::LibraryQuestion> questions;
-  while (sample->drawn.size() < wanted) {
-    const auto block = static_cast<std::uint32_t>(random() % sample->blocks);
-    if (sample->drawn.insert(block).second) {
-      for (const auto part :
-           slice(sample->spans, {block * sample->block_size, sample->block_size})) {
-        questions.push_back(page_question(*sample->call, sample->listing, part));
-      }
-    }
-  }
-  const auto keep = [sample](std::size_t /*index*/, const home::ItemsPage& page) {
-    std::ranges::copy_if(page.items, std::back_inserter(sample->items), [&](const auto& item) {
-      return sample->draw.with_audiobooks || !item.details.is_audiobook;
-    });
-  };
-  ask_each(sample->call, std::move(questions), keep, [sample] { draw_blocks(sample); });
+Task<std::vector<home::ItemsPage>> read_pages(const Call& call, const Listing& listing,
+                                              const Spans& spans) {
+  return all<home::ItemsPage>(spans.size(), [&](std::size_t index) {
+    return media::unless_missing(read_page(call, listing, spans[index]));
+  });
 }
 
 }  // namespace
 
-void find_years(const CallPtr& call, Listing listing, YearRange years,
-                std::function<void(const Spans&)> done) {
-  const auto search =
-      std::make_shared<Bisection>(Bisection{call, std::move(listing), years, std::move(done)});
-  const auto begin = [search](const home::ItemsPage& page) {
-    if (page.items.empty() || page.total == 0) {
-      search->done({});
-      return;
+Task<Spans> find_years(const Call& call, const Listing& listing, YearRange years) {
+  auto asked = read_page(call, listing, {0, 1});
+  if (!listing.subject.is_zero()) {
+    asked = media::unless_missing(std::move(asked));
+  }
+  const auto first = co_await std::move(asked);
+  if (first.items.empty() || first.total == 0) {
+    co_return Spans{};
+  }
+  Eras eras{{0, era_of(first.items.front(), years)}};
+  for (Spans probes{{first.total - 1, 1}}; !probes.empty(); probes = probes_of(eras)) {
+    const auto pages = co_await read_pages(call, listing, probes);
+    for (std::size_t index = 0; index < pages.size(); ++index) {
+      auto position = probes[index].offset;
+      eras.try_emplace(position);  // The search must also end if the list has shrunk.
+      for (const auto& item : pages[index].items) {
+        eras[position++] = era_of(item, years);
+      }
     }
-    search->eras[0] = era_of(page.items.front(), search->years);
-    probe(search, {{page.total - 1, 1}});
-  };
-  call->ask(
-      page_question(*call, search->listing, {0, 1}), begin,
-      search->listing.subject.is_zero() ? Call::IfMissing::fail : Call::IfMissing::empty_page);
+  }
+  co_return wanted_spans(eras);
 }
 
-void read_random(const CallPtr& call, const Listing& listing, const Spans& spans, Draw draw) {
+Task<std::vector<home::Item>> read_random(const Call& call, const Listing& listing,
+                                          const Spans& spans, std::uint32_t count,
+                                          bool with_audiobooks) {
   std::uint32_t total = 0;
   for (const auto span : spans) {
     total += span.count;
   }
-  const auto block_size = std::max(1U, (draw.count + sample_blocks_max - 1) / sample_blocks_max);
+  const auto block_size = std::max(1U, (count + sample_blocks_max - 1) / sample_blocks_max);
   const auto blocks = (total + block_size - 1) / block_size;
-  draw_blocks(
-      std::make_shared<Sample>(Sample{call, listing, spans, std::move(draw), block_size, blocks}));
+  const auto blocks_max = std::min(blocks, tried_blocks_max);
+  std::mt19937_64 random(seal::random_u64());
+  std::set<std::uint32_t> drawn;
+  std::vector<home::Item> items;
+  while (items.size() < count && drawn.size() < blocks_max) {
+    // Each round at least doubles the sample, so that there are few of them.
+    const auto wanted = std::min<std::size_t>(
+        blocks_max, std::max<std::size_t>(count / block_size + 1, 2 * drawn.size()));
+    Spans parts;
+    while (drawn.size() < wanted) {
+      if (const auto block = static_cast<std::uint32_t>(random() % blocks);
+          drawn.insert(block).second) {
+        parts.append_range(slice(spans, {block * block_size, block_size}));
+      }
+    }
+    for (const auto& page : co_await read_pages(call, listing, parts)) {
+      std::ranges::copy_if(page.items, std::back_inserter(items), [&](const home::Item& item) {
+        return with_audiobooks || !item.details.is_audiobook;
+      });
+    }
+  }
+  std::ranges::shuffle(items, random);
+  items.resize(std::min<std::size_t>(items.size(), count));
+  co_return items;
 }
 
 }  // namespace hearth::subsonic

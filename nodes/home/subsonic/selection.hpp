@@ -5,7 +5,6 @@
 #include "nodes/home/subsonic/list_reader.hpp"
 
 #include <cstdint>
-#include <functional>
 #include <limits>
 #include <vector>
 
@@ -18,16 +17,11 @@ struct YearRange {
 };
 
 /// Finds the items of `years`. The list must be sorted by date, unless `years` is the default.
-void find_years(const CallPtr& call, Listing listing, YearRange years,
-                std::function<void(const Spans&)> done);
+Task<Spans> find_years(const Call& call, const Listing& listing, YearRange years);
 
-struct Draw {
-  std::uint32_t count = 0;
-  bool with_audiobooks = false;
-  std::function<void(const std::vector<home::Item>&)> done;
-};
-
-/// Reads `draw.count` different items of `spans` at random, or all of them if there are fewer.
-void read_random(const CallPtr& call, const Listing& listing, const Spans& spans, Draw draw);
+/// Reads `count` different items of `spans` at random, or all of them if there are fewer.
+Task<std::vector<home::Item>> read_random(const Call& call, const Listing& listing,
+                                          const Spans& spans, std::uint32_t count,
+                                          bool with_audiobooks);
 
 }  // namespace hearth::subsonic

@@ -1,5 +1,6 @@
 #include "nodes/home/subsonic/service.hpp"
 
+#include "nodes/common/http/serve.hpp"
 #include "nodes/home/subsonic/call.hpp"
 #include "nodes/home/subsonic/methods.hpp"
 #include "nodes/home/subsonic/music_folders.hpp"
@@ -29,42 +30,64 @@ void answer_preflight(const Call& call) {
   call.exchange()->respond(std::move(response));
 }
 
-Failure login_failure(FailureCode code) {
-  const std::string cause =
-      code == FailureCode::wrong_api_key ? "Wrong API key" : "Wrong user name or password";
-  return {code, cause +
-                    ", or the app password was revoked, or the share that it was for has ended. "
-                    "Use an app password, which `hearth app-password create NAME` makes."};
+/// The protocol also changes things by GET, so only a method's name tells.
+bool only_reads(std::string_view name) {
+  return name.starts_with("get") || name.starts_with("search") || name.starts_with("hls") ||
+         name == "stream" || name == "download";
 }
 
-void authenticate_and_run(const ServiceState& service, const CallPtr& call, const Method& method) {
-  auto credentials = call->parameters().credentials();
-  credentials.peer = call->exchange()->request().peer;
-  credentials.is_lan = call->exchange()->request().is_lan;
-  call->parameters().check_client();
-  if (!call->check_parameters()) {
-    return;
+Task<> admit(const ServiceState& service, Call& call) {
+  auto credentials = call.parameters().credentials();
+  credentials.peer = call.exchange()->request().peer;
+  credentials.is_lan = call.exchange()->request().is_lan;
+  call.parameters().check_client();
+  co_await call.check_parameters();
+  const auto check = [&](media::Reply<Caller> reply) {
+    service.authenticate(credentials, std::move(reply));
+  };
+  const auto caller = co_await Task<Caller>::of_reply(check).result();
+  if (!caller && caller.error().code == ErrorCode::login_failed) {
+    const bool has_key = !credentials.api_key.empty();
+    co_return call.refuse(
+        has_key ? FailureCode::wrong_api_key : FailureCode::wrong_credentials,
+        std::string(has_key ? "Wrong API key" : "Wrong user name or password") +
+            ", or the app password was revoked, or the share that it was for has ended. "
+            "Use an app password, which `hearth app-password create NAME` makes.");
   }
-  const auto refusal =
-      credentials.api_key.empty() ? FailureCode::wrong_credentials : FailureCode::wrong_api_key;
-  call->watch_client();
-  service.authenticate(credentials, [call, method, refusal](const Result<Caller>& caller) {
-    if (!caller && caller.error().code == ErrorCode::login_failed) {
-      call->fail(login_failure(refusal));
-    } else if (!caller) {
-      call->fail(caller.error());
-    } else if (!call->is_over()) {
-      call->exchange()->mark_authenticated();
-      call->admit(caller.value());
-      const auto run = [call, method](const std::vector<MusicFolder>& chosen) {
-        std::vector<ItemId> ids(chosen.size());
-        std::ranges::transform(chosen, ids.begin(), &MusicFolder::folder);
-        call->narrow_to(std::move(ids));
-        method(call);
-      };
-      find_music_folders(call, call->parameters().texts("musicFolderId"), run);
-    }
-  });
+  call.admit(co_await caller);
+  call.exchange()->mark_authenticated();
+  const auto chosen = co_await find_music_folders(call, call.parameters().texts("musicFolderId"));
+  std::vector<ItemId> ids(chosen.size());
+  std::ranges::transform(chosen, ids.begin(), &MusicFolder::folder);
+  call.narrow_to(std::move(ids));
+  co_return {};
+}
+
+Task<Answer> run_method(const ServiceState& service, const Methods& methods, Call& call) {
+  const auto& verb = call.exchange()->request().method;
+  const auto name = method_name(call.exchange()->request().path);
+  if (name == "getTranscodeStream") {
+    call.fail_by_status();
+  }
+  if (verb == "OPTIONS") {
+    answer_preflight(call);
+    co_return Answer{};
+  }
+  if (verb != "GET" && verb != "HEAD" && verb != "POST") {
+    co_return call.refuse(FailureCode::generic, "Use GET, or POST with a form.", 405);
+  }
+  if (name == "getOpenSubsonicExtensions") {
+    co_return co_await get_extensions(call);
+  }
+  const auto method = methods.find(name);
+  if (method == methods.end()) {
+    co_return call.refuse(FailureCode::not_found,
+                          "There is no such method. Give the app the server's address without "
+                          "/rest at its end.",
+                          404);
+  }
+  co_await admit(service, call);
+  co_return co_await method->second(call);
 }
 
 Methods all_methods() {
@@ -84,6 +107,13 @@ Methods all_methods() {
   return methods;
 }
 
+Task<> handle(std::shared_ptr<ServiceState> service, http::ExchangePtr exchange) {
+  static const auto& methods = *new Methods(all_methods());  // A host may exit while a home runs.
+  const auto call = std::make_shared<Call>(service, std::move(exchange));
+  call->finish(co_await run_method(*service, methods, *call).result());
+  co_return {};
+}
+
 }  // namespace
 
 bool is_subsonic_path(std::string_view path) {
@@ -94,27 +124,9 @@ http::Handler make_handler(http::EventLoop& loop, Authenticator authenticate,
                            std::string server_version) {
   const auto service = std::make_shared<ServiceState>(
       ServiceState{loop, std::move(authenticate), std::move(server_version)});
-  return [service, methods = all_methods()](const http::ExchangePtr& exchange) {
-    const auto call = std::make_shared<Call>(service, exchange);
-    const auto& verb = exchange->request().method;
-    const auto name = method_name(exchange->request().path);
-    if (name == "getTranscodeStream") {
-      call->fail_by_status();
-    }
-    if (verb == "OPTIONS") {
-      answer_preflight(*call);
-    } else if (verb != "GET" && verb != "HEAD" && verb != "POST") {
-      call->fail(Failure{FailureCode::generic, "Use GET, or POST with a form.", 405});
-    } else if (name == "getOpenSubsonicExtensions") {
-      get_extensions(call);
-    } else if (const auto method = methods.find(name); method != methods.end()) {
-      authenticate_and_run(*service, call, method->second);
-    } else {
-      call->fail(Failure{FailureCode::not_found,
-                         "There is no such method. Give the app the server's address without "
-                         "/rest at its end.",
-                         404});
-    }
+  return [service](const http::ExchangePtr& exchange) {
+    http::serve(exchange, handle(service, exchange),
+                only_reads(method_name(exchange->request().path)));
   };
 }
 

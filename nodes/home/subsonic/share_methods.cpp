@@ -8,7 +8,6 @@
 #include "nodes/home/subsonic/methods.hpp"
 
 #include <algorithm>
-#include <memory>
 #include <optional>
 #include <utility>
 
@@ -16,43 +15,34 @@ namespace hearth::subsonic {
 
 namespace {
 
-using OnLinks = std::function<void(const home::AccessShown&)>;
-
-Failure unknown_share() {
-  return {FailureCode::not_found, "No share has this id: it has expired or was deleted."};
+Error unknown_share(Call& call) {
+  return call.refuse(FailureCode::not_found,
+                     "No share has this id: it has expired or was deleted.");
 }
 
 /// `made` is a playlist that was made only for this link, and is deleted if that is refused.
-void manage_links(const CallPtr& call, const home::AccessCommand& command, OnLinks done,
-                  const ItemId& made = {}) {
-  home::AccessQuestion question{command, call->exchange()->request().is_lan};
-  const auto reply = [call, is_list = question.is<home::ListGrants>(),
-                      shown = std::move(done)](const Result<home::AccessShown>& links) {
-    const auto code = links ? ErrorCode::none : links.error().code;
-    if (code == ErrorCode::not_found) {
-      call->fail(unknown_share());
-    } else if (code == ErrorCode::limit_reached) {
-      call->fail(Failure{FailureCode::generic, "The home has too many links: delete one first."});
-    } else if (code == ErrorCode::value_invalid) {
-      call->fail(Failure{FailureCode::generic,
-                         "A share leads to songs, a film, an album, a folder or a playlist."});
-    } else if (!links) {
-      call->fail(links.error());
-    } else if (!is_list && links.value().grants.empty()) {
-      call->fail(Error{ErrorCode::message_malformed, ""});
-    } else {
-      shown(links.value());
-    }
-  };
-  const auto undo_and_reply = [call, made, reply](const Result<home::AccessShown>& links) {
-    if (links || made.is_zero() || kind_of(links.error().code) != ErrorKind::refused) {
-      reply(links);
-      return;
-    }
-    call->caller().source->record(call->caller().home, {home::DeletePlaylist{made}},
-                                  [reply, links](const auto& /*deleted*/) { reply(links); });
-  };
-  call->caller().source->manage(call->caller().home, std::move(question), undo_and_reply);
+Task<home::AccessShown> manage_links(Call& call, const home::AccessCommand& command,
+                                     ItemId made = {}) {
+  const home::AccessQuestion question{command, call.exchange()->request().is_lan};
+  auto links = co_await call.library().manage(question).result();
+  const auto code = links ? ErrorCode::none : links.error().code;
+  if (!links && !made.is_zero() && kind_of(code) == ErrorKind::refused) {
+    static_cast<void>(co_await call.library().record({home::DeletePlaylist{made}}).result());
+  }
+  if (code == ErrorCode::not_found) {
+    co_return unknown_share(call);
+  }
+  if (code == ErrorCode::limit_reached) {
+    co_return call.refuse(FailureCode::generic, "The home has too many links: delete one first.");
+  }
+  if (code == ErrorCode::value_invalid) {
+    co_return call.refuse(FailureCode::generic,
+                          "A share leads to songs, a film, an album, a folder or a playlist.");
+  }
+  if (links && !question.is<home::ListGrants>() && links.value().grants.empty()) {
+    co_return Error{ErrorCode::message_malformed, ""};
+  }
+  co_return links;
 }
 
 /// The home's public address if the link works there, or else its address in its own network.
@@ -66,66 +56,40 @@ std::string share_url(const http::Request& request, const home::AccessShown& lin
   return (is_stated ? stated : asked) + "/s/" + home::token_of(link);
 }
 
-/// ShareAnswer lists links with what they lead to, one after the other.
-class ShareAnswer : public std::enable_shared_from_this<ShareAnswer> {
- public:
-  ShareAnswer(CallPtr call, home::AccessShown links)
-      : call_(std::move(call)), links_(std::move(links)) {
-    if (call_->exchange()->request().is_secure) {
-      std::erase_if(links_.grants, [](const home::Grant& link) { return link.is_lan_only; });
+/// Lists links with what they lead to.
+Task<Answer> describe_shares(Call& call, const home::AccessShown& links) {
+  const auto& request = call.exchange()->request();
+  auto shares = call.list("share");
+  std::size_t entry_count = 0;  // Of all shares.
+  for (const auto& link : links.grants) {
+    if (link.is_lan_only && request.is_secure) {
+      continue;
     }
-  }
-
-  void send() {
-    if (shares_.size() == links_.grants.size()) {
-      call_->succeed("shares", call_->element().list(shares_));
-      return;
-    }
-    const auto describe = [self = shared_from_this()](const home::ItemsPage& page) {
-      if (!page.items.empty() && is_playlist(page.items.front())) {
-        read_list(
-            self->call_, {page.items.front().id}, {Span{}},
-            [self](const home::Item& item) { self->add_entry(item); },
-            [self] { self->add_share(); });
-        return;
+    auto entries = call.list("entry");
+    const auto add = [&](const home::Item& item) {
+      if (item.kind != home::ItemKind::image && entry_count++ < answer_entries_max) {
+        entries.add(child_of(call.format(), item));
       }
-      for (const auto& item : page.items) {
-        self->add_entry(item);
-      }
-      self->add_share();
     };
-    call_->ask(home::ShowItem{links_.grants[shares_.size()].item}, describe,
-               Call::IfMissing::empty_page);
-  }
-
- private:
-  void add_entry(const home::Item& item) {
-    if (item.kind != home::ItemKind::image && entry_count_++ < answer_entries_max) {
-      entries_.add(child_of(call_->format(), item));
+    const auto shared = co_await media::unless_missing(call.library().show(link.item));
+    if (is_playlist(shared)) {
+      co_await read_list(call, {shared.id}, add);
+    } else if (!shared.id.is_zero()) {
+      add(shared);
     }
+    shares.add(call.element()
+                   .text("id", to_text(link.id))
+                   .text("url", share_url(request, links, link))
+                   .text("description", link.name)
+                   .text("username", call.caller().user)
+                   .time("created", link.created_at_ms)
+                   .optional_time("expires", link.expires_at_ms)
+                   .optional_time("lastVisited", link.used_at_ms)
+                   .number("visitCount", link.used_at_ms == 0 ? 0 : 1)
+                   .list(std::move(entries)));
   }
-
-  void add_share() {
-    const auto& link = links_.grants[shares_.size()];
-    shares_.add(call_->element()
-                    .text("id", to_text(link.id))
-                    .text("url", share_url(call_->exchange()->request(), links_, link))
-                    .text("description", link.name)
-                    .text("username", call_->caller().user)
-                    .time("created", link.created_at_ms)
-                    .optional_time("expires", link.expires_at_ms)
-                    .optional_time("lastVisited", link.used_at_ms)
-                    .number("visitCount", link.used_at_ms == 0 ? 0 : 1)
-                    .list(std::exchange(entries_, call_->list("entry"))));
-    send();
-  }
-
-  CallPtr call_;
-  home::AccessShown links_;
-  ElementList shares_ = call_->list("share");
-  ElementList entries_ = call_->list("entry");
-  std::size_t entry_count_ = 0;  ///< Of all shares.
-};
+  co_return call.ok("shares", std::move(shares));
+}
 
 /// What an app says about a share. What it leaves out stays as it is.
 struct ShareTerms {
@@ -166,100 +130,75 @@ ShareTerms read_share_terms(Parameters& parameters) {
   return terms;
 }
 
-void share_item(const CallPtr& call, const ItemId& item, const ShareTerms& terms,
-                const ItemId& made = {}) {
-  const OnLinks send = [call](const home::AccessShown& links) {
-    std::make_shared<ShareAnswer>(call, links)->send();
-  };
-  // The link is never without its end, even if the second question is lost.
-  const home::CreateLink creation{
-      .item = item,
-      .lifetime_s = ShareTerms::lifetime_s(unix_now_ms(), terms.expires_at_ms.value_or(0))};
-  const auto amend = [call, terms, send](const home::AccessShown& created) {
-    const auto& link = created.grants.front();
-    if (terms.description.empty() && link.expires_at_ms == 0) {
-      send(created);
-    } else {
-      manage_links(call, terms.applied_to(link), send);
-    }
-  };
-  manage_links(call, creation, amend, made);
+Result<void> check_owner(Call& call) {
+  if (!call.caller().may_share) {
+    return call.refuse(FailureCode::not_authorized, "Only the owner of a home can share.");
+  }
+  return {};
 }
 
 /// A link leads to one item, so several become a playlist.
-void create_share(const CallPtr& call) {
-  call->parameters().require("id");
-  const auto items = call->parameters().ids("id");
-  const auto terms = read_share_terms(call->parameters());
-  if (!call->check_parameters()) {
-    return;
+Task<Answer> create_share(Call& call) {
+  co_await check_owner(call);
+  call.parameters().require("id");
+  const auto items = call.parameters().ids("id");
+  const auto terms = read_share_terms(call.parameters());
+  co_await call.check_parameters();
+  ItemId made;
+  if (items.size() != 1) {
+    const auto name = terms.description.empty() ? "Shared songs" : terms.description;
+    const auto page = co_await call.library().record({home::CreatePlaylist{name, items}});
+    made = page.items.empty() ? ItemId{} : page.items.front().id;
   }
-  if (items.size() == 1) {
-    share_item(call, items.front(), terms);
-    return;
+  // The link is never without its end, even if the second question is lost.
+  const home::CreateLink creation{
+      .item = items.size() == 1 ? items.front() : made,
+      .lifetime_s = ShareTerms::lifetime_s(unix_now_ms(), terms.expires_at_ms.value_or(0))};
+  auto links = co_await manage_links(call, creation, made);
+  if (const auto& link = links.grants.front();
+      !terms.description.empty() || link.expires_at_ms != 0) {
+    links = co_await manage_links(call, terms.applied_to(link));
   }
-  const auto name = terms.description.empty() ? "Shared songs" : terms.description;
-  call->ask(home::PersonalChange{home::CreatePlaylist{name, items}},
-            [call, terms](const home::ItemsPage& page) {
-              const auto made = page.items.empty() ? ItemId{} : page.items.front().id;
-              share_item(call, made, terms, made);
-            });
+  co_return co_await describe_shares(call, links);
 }
 
-void update_share(const CallPtr& call) {
-  const auto id = call->parameters().id("id");
-  const auto terms = read_share_terms(call->parameters());
-  if (!call->check_parameters()) {
-    return;
+Task<Answer> update_share(Call& call) {
+  co_await check_owner(call);
+  const auto id = call.parameters().id("id");
+  const auto terms = read_share_terms(call.parameters());
+  co_await call.check_parameters();
+  const auto links = co_await manage_links(call, home::ListGrants{home::GrantKind::link});
+  const auto link = std::ranges::find(links.grants, id, &home::Grant::id);
+  if (link == links.grants.end()) {
+    co_return unknown_share(call);
   }
-  manage_links(call, home::ListGrants{home::GrantKind::link},
-               [call, id, terms](const home::AccessShown& links) {
-                 if (const auto link = std::ranges::find(links.grants, id, &home::Grant::id);
-                     link != links.grants.end()) {
-                   manage_links(call, terms.applied_to(*link),
-                                [call](auto& /*links*/) { call->succeed(); });
-                 } else {
-                   call->fail(unknown_share());
-                 }
-               });
+  co_await manage_links(call, terms.applied_to(*link));
+  co_return call.ok();
 }
 
-void delete_share(const CallPtr& call) {
-  const auto id = call->parameters().id("id");
-  if (call->check_parameters()) {
-    manage_links(call, home::RevokeGrant{home::GrantKind::link, id},
-                 [call](auto& /*links*/) { call->succeed(); });
-  }
+Task<Answer> delete_share(Call& call) {
+  co_await check_owner(call);
+  const auto id = call.parameters().id("id");
+  co_await call.check_parameters();
+  co_await manage_links(call, home::RevokeGrant{home::GrantKind::link, id});
+  co_return call.ok();
 }
 
-void get_shares(const CallPtr& call) {
-  const auto send = [call](const home::AccessShown& links) {
-    std::make_shared<ShareAnswer>(call, links)->send();
-  };
-  if (call->caller().may_share) {
-    manage_links(call, home::ListGrants{home::GrantKind::link}, send);
-  } else {
-    send({});
+Task<Answer> get_shares(Call& call) {
+  home::AccessShown links;
+  if (call.caller().may_share) {
+    links = co_await manage_links(call, home::ListGrants{home::GrantKind::link});
   }
-}
-
-Method only_for_the_owner(const Method& method) {
-  return [method](const CallPtr& call) {
-    if (call->caller().may_share) {
-      method(call);
-    } else {
-      call->fail(Failure{FailureCode::not_authorized, "Only the owner of a home can share."});
-    }
-  };
+  co_return co_await describe_shares(call, links);
 }
 
 }  // namespace
 
 void add_share_methods(Methods& methods) {
   methods["getShares"] = get_shares;
-  methods["createShare"] = only_for_the_owner(create_share);
-  methods["updateShare"] = only_for_the_owner(update_share);
-  methods["deleteShare"] = only_for_the_owner(delete_share);
+  methods["createShare"] = create_share;
+  methods["updateShare"] = update_share;
+  methods["deleteShare"] = delete_share;
 }
 
 }  // namespace hearth::subsonic

@@ -29,30 +29,29 @@ Element user_of(const Call& call, const std::vector<MusicFolder>& folders) {
   return user;
 }
 
-void get_user(const CallPtr& call) {
-  const auto name = ascii_lower(http::trimmed(call->parameters().text("username")));
-  if (name.empty() || name == ascii_lower(call->caller().user)) {
-    list_music_folders(call, [call](auto& all) { call->succeed("user", user_of(*call, all)); });
-  } else {
-    call->fail(Failure{FailureCode::not_authorized, "An app can ask only about its own user."});
+Task<Answer> get_user(Call& call) {
+  const auto name = ascii_lower(http::trimmed(call.parameters().text("username")));
+  if (!name.empty() && name != ascii_lower(call.caller().user)) {
+    co_return call.refuse(FailureCode::not_authorized, "An app can ask only about its own user.");
   }
+  co_return call.ok("user", user_of(call, co_await list_music_folders(call)));
+}
+
+Task<Answer> get_users(Call& call) {
+  const auto user = user_of(call, co_await list_music_folders(call));
+  co_return call.ok("users", call.list("user").add(user));
 }
 
 /// The count is that of the files looked at during a scan, and otherwise that of the songs.
-void answer_scan(const CallPtr& call, const Result<home::ScanShown>& scan) {
-  const auto answer = [call](bool is_scanning, std::uint64_t count) {
-    call->succeed("scanStatus",
-                  call->element().flag("scanning", is_scanning).number("count", count));
-  };
-  if (!scan) {
-    call->fail(scan.error());
-  } else if (const auto& shown = scan.value();
-             shown.progress.state == home::ScanState::scanning || shown.finished < shown.run) {
-    answer(true, shown.progress.done);
-  } else {
-    call->ask(page_question(*call, {home::view_id(home::View::tracks)}, {0, 1}),
-              [answer](const home::ItemsPage& page) { answer(false, page.total); });
+Task<Answer> describe_scan(Call& call, home::ScanShown scan) {
+  const bool is_scanning =
+      scan.progress.state == home::ScanState::scanning || scan.finished < scan.run;
+  std::uint64_t count = scan.progress.done;
+  if (!is_scanning) {
+    count = (co_await read_page(call, {home::view_id(home::View::tracks)}, {0, 1})).total;
   }
+  co_return call.ok("scanStatus",
+                    call.element().flag("scanning", is_scanning).number("count", count));
 }
 
 bool is_refused(const Result<home::ScanShown>& scan) {
@@ -60,51 +59,45 @@ bool is_refused(const Result<home::ScanShown>& scan) {
 }
 
 /// A home tells friends nothing about its scans. Apps ask at start, so they hear that none runs.
-void get_scan_status(const CallPtr& call) {
-  call->caller().source->show_scan(
-      call->caller().home, [call](const Result<home::ScanShown>& scan) {
-        answer_scan(call, is_refused(scan) ? Result<home::ScanShown>(home::ScanShown{}) : scan);
-      });
+Task<Answer> get_scan_status(Call& call) {
+  auto scan = co_await call.library().show_scan().result();
+  if (is_refused(scan)) {
+    scan = home::ScanShown{};
+  }
+  co_return co_await describe_scan(call, co_await scan);
 }
 
-void start_scan(const CallPtr& call) {
-  call->caller().source->start_scan(
-      call->caller().home, [call](const Result<home::ScanShown>& scan) {
-        if (is_refused(scan)) {
-          call->fail(Failure{FailureCode::not_authorized,
-                             "Only the owner of this library can start a scan. New files in the "
-                             "share appear without one."});
-        } else {
-          answer_scan(call, scan);
-        }
-      });
+Task<Answer> start_scan(Call& call) {
+  const auto scan = co_await call.library().start_scan().result();
+  if (is_refused(scan)) {
+    co_return call.refuse(FailureCode::not_authorized,
+                          "Only the owner of this library can start a scan. New files in the "
+                          "share appear without one.");
+  }
+  co_return co_await describe_scan(call, co_await scan);
 }
 
 }  // namespace
 
-void get_extensions(const CallPtr& call) {
-  auto extensions = call->list("openSubsonicExtensions");
+Task<Answer> get_extensions(Call& call) {
+  auto extensions = call.list("openSubsonicExtensions");
   for (const auto* name : {"apiKeyAuthentication", "formPost", "indexBasedQueue", "songLyrics",
                            "topSongsByArtistId", "transcodeOffset", "transcoding"}) {
-    extensions.add(call->element().text("name", name).list(call->list("versions").add(1)));
+    extensions.add(call.element().text("name", name).list(call.list("versions").add(1)));
   }
-  call->succeed(extensions);
+  co_return Answer(call.ok()->list(extensions));
 }
 
 void add_system_methods(Methods& methods) {
-  methods["ping"] = [](const CallPtr& call) { call->succeed(); };
-  methods["getLicense"] = [](const CallPtr& call) {
-    call->succeed("license", call->element().flag("valid", true));
+  methods["ping"] = [](Call& call) -> Task<Answer> { co_return call.ok(); };
+  methods["getLicense"] = [](Call& call) -> Task<Answer> {
+    co_return call.ok("license", call.element().flag("valid", true));
   };
-  methods["tokenInfo"] = [](const CallPtr& call) {
-    call->succeed("tokenInfo", call->element().text("username", call->caller().user));
+  methods["tokenInfo"] = [](Call& call) -> Task<Answer> {
+    co_return call.ok("tokenInfo", call.element().text("username", call.caller().user));
   };
   methods["getUser"] = get_user;
-  methods["getUsers"] = [](const CallPtr& call) {
-    list_music_folders(call, [call](const auto& all) {
-      call->succeed("users", call->element().list(call->list("user").add(user_of(*call, all))));
-    });
-  };
+  methods["getUsers"] = get_users;
   methods["getScanStatus"] = get_scan_status;
   methods["startScan"] = start_scan;
 }

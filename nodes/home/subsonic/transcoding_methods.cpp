@@ -27,18 +27,19 @@ Element stream_element(const Call& call, const StreamDetails& stream) {
   return element;
 }
 
-void send_decision(const CallPtr& call, const home::Item& song, const TranscodeDecision& decision) {
+Element decision_element(const Call& call, const home::Item& song,
+                         const TranscodeDecision& decision) {
   const auto& rendition = decision.rendition;
   const bool is_direct = rendition && rendition->format == home::RenditionFormat::original;
-  auto reasons = call->list("transcodeReason");
+  auto reasons = call.list("transcodeReason");
   for (const auto& reason : decision.reasons) {
     reasons.add(reason);
   }
-  auto body = call->element();
+  auto body = call.element();
   body.flag("canDirectPlay", is_direct)
       .flag("canTranscode", rendition && !is_direct)
       .list(reasons)
-      .child("sourceStream", stream_element(*call, stream_details(song, {})));
+      .child("sourceStream", stream_element(call, stream_details(song, {})));
   if (!rendition) {
     body.text("errorReason",
               "No profile of the app fits. Hearth makes MP3, AAC in ADTS, Opus in Ogg and FLAC, "
@@ -47,23 +48,23 @@ void send_decision(const CallPtr& call, const home::Item& song, const TranscodeD
     body.text("transcodeParams", rendition_token(*rendition));
   }
   if (rendition && !is_direct) {
-    body.child("transcodeStream", stream_element(*call, stream_details(song, *rendition)));
+    body.child("transcodeStream", stream_element(call, stream_details(song, *rendition)));
   }
-  call->succeed("transcodeDecision", body);
+  return body;
 }
 
-void get_transcode_decision(const CallPtr& call) {
-  const auto client = read_client_info(call->exchange()->request().body);
+Task<Answer> get_transcode_decision(Call& call) {
+  const auto client = read_client_info(call.exchange()->request().body);
   if (!client) {
-    call->parameters().reject(FailureCode::generic, client.error().detail);
+    call.parameters().reject(FailureCode::generic, client.error().detail);
   }
-  call->show_named("mediaId", is_song, [call, client](const home::Item& song) {
-    send_decision(call, song, decide_transcode(song, client.value()));
-  });
+  const auto song = co_await call.show_named("mediaId", is_song);
+  co_return call.ok("transcodeDecision",
+                    decision_element(call, song, decide_transcode(song, client.value())));
 }
 
-void get_transcode_stream(const CallPtr& call) {
-  auto& parameters = call->parameters();
+Task<Answer> get_transcode_stream(Call& call) {
+  auto& parameters = call.parameters();
   const auto id = parameters.id("mediaId");
   parameters.require("transcodeParams");
   const auto rendition = read_rendition_token(parameters.text("transcodeParams"));
@@ -76,16 +77,12 @@ void get_transcode_stream(const CallPtr& call) {
   if (fetch.rendition.format != home::RenditionFormat::original) {
     fetch.rendition.start_ms += parameters.seconds_as_ms("offset");
   }
-  if (!call->check_parameters()) {
-    return;
+  co_await call.check_parameters();
+  const auto item = co_await call.library().show_to_play(id);
+  if (!is_playable(item)) {
+    co_return call.refuse(FailureCode::not_found, "No song or film has this id.");
   }
-  call->show_to_play(id, [call, fetch](const home::Item& item) {
-    if (is_playable(item)) {
-      serve_item(call, item, fetch, call->common_fields());
-    } else {
-      call->fail(Failure{FailureCode::not_found, "No song or film has this id."});
-    }
-  });
+  co_return serve_item(call, item, fetch, call.common_fields());
 }
 
 }  // namespace

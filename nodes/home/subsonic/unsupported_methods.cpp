@@ -2,6 +2,7 @@
 
 #include "nodes/home/subsonic/methods.hpp"
 
+#include <functional>
 #include <initializer_list>
 
 namespace hearth::subsonic {
@@ -9,17 +10,19 @@ namespace hearth::subsonic {
 namespace {
 
 /// `member` is the name of the list in `root`.
-Method empty_answer(std::string_view root, std::string_view member) {
-  return [root, member](const CallPtr& call) {
-    call->succeed(root, call->element().list(call->list(member)));
-  };
+Task<Answer> empty_answer(Call& call, std::string_view root, std::string_view member) {
+  co_return call.ok(root, call.list(member));
+}
+
+Task<Answer> refusal(Call& call, FailureCode code, const char* message) {
+  co_return call.refuse(code, message);
 }
 
 void add_refusals(Methods& methods) {
   const auto refuse = [&methods](std::initializer_list<std::string_view> names, FailureCode code,
                                  const char* message) {
     for (const auto name : names) {
-      methods[name] = [code, message](const CallPtr& call) { call->fail(Failure{code, message}); };
+      methods[name] = std::bind_back(refusal, code, message);
     }
   };
   refuse({"getAvatar"}, FailureCode::not_found, "A home keeps no avatars.");
@@ -38,11 +41,11 @@ void add_refusals(Methods& methods) {
 }  // namespace
 
 void add_unsupported_methods(Methods& methods) {
-  methods["getPodcasts"] = empty_answer("podcasts", "channel");
-  methods["getNewestPodcasts"] = empty_answer("newestPodcasts", "episode");
+  methods["getPodcasts"] = std::bind_back(empty_answer, "podcasts", "channel");
+  methods["getNewestPodcasts"] = std::bind_back(empty_answer, "newestPodcasts", "episode");
   methods["getInternetRadioStations"] =
-      empty_answer("internetRadioStations", "internetRadioStation");
-  methods["getChatMessages"] = empty_answer("chatMessages", "chatMessage");
+      std::bind_back(empty_answer, "internetRadioStations", "internetRadioStation");
+  methods["getChatMessages"] = std::bind_back(empty_answer, "chatMessages", "chatMessage");
   add_refusals(methods);
 }
 

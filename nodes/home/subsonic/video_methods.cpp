@@ -18,7 +18,6 @@
 #include <array>
 #include <charconv>
 #include <fmt/format.h>
-#include <memory>
 #include <span>
 #include <utility>
 #include <vector>
@@ -37,59 +36,53 @@ bool is_video_item(const home::Item& item) {
   return item.kind == home::ItemKind::video;
 }
 
-void list_videos(const CallPtr& call, const std::shared_ptr<ElementList>& videos,
-                 std::size_t view) {
-  if (view == video_views.size()) {
-    call->succeed("videos", call->element().list(*videos));
-    return;
+Task<Answer> get_videos(Call& call) {
+  auto videos = call.list("video");
+  for (const auto view : video_views) {
+    co_await read_list(call, {home::view_id(view)}, [&](const home::Item& video) {
+      videos.add(child_of(call.format(), video));
+    });
   }
-  read_list(
-      call, {home::view_id(video_views.at(view))}, {Span{}},
-      [call, videos](const home::Item& video) { videos->add(child_of(call->format(), video)); },
-      [call, videos, view] { list_videos(call, videos, view + 1); });
+  co_return call.ok("videos", std::move(videos));
 }
 
 /// The id of a caption or a sound track is its index.
-void get_video_info(const CallPtr& call) {
-  call->show_named("id", is_video_item, [call](const home::Item& film) {
-    auto captions = call->list("captions");
-    for (const auto& track : film.details.subtitles) {
-      captions.add(call->element()
-                       .text("id", std::to_string(captions.size()))
-                       .text("name", media::subtitle_name(track)));
-    }
-    auto sounds = call->list("audioTrack");
-    for (const auto& track : film.details.sounds) {
-      const auto* language = find_language(track.language);
-      const std::string_view name = language != nullptr ? language->name : track.codec;
-      sounds.add(call->element()
-                     .text("id", std::to_string(sounds.size()))
-                     .text("name", track.title.empty() ? name : track.title)
-                     .optional_text("languageCode", track.language));
-    }
-    call->succeed("videoInfo",
-                  call->element().text("id", to_text(film.id)).list(captions).list(sounds));
-  });
+Task<Answer> get_video_info(Call& call) {
+  const auto film = co_await call.show_named("id", is_video_item);
+  auto captions = call.list("captions");
+  for (const auto& track : film.details.subtitles) {
+    captions.add(call.element()
+                     .text("id", std::to_string(captions.size()))
+                     .text("name", media::subtitle_name(track)));
+  }
+  auto sounds = call.list("audioTrack");
+  for (const auto& track : film.details.sounds) {
+    const auto* language = find_language(track.language);
+    const std::string_view name = language != nullptr ? language->name : track.codec;
+    sounds.add(call.element()
+                   .text("id", std::to_string(sounds.size()))
+                   .text("name", track.title.empty() ? name : track.title)
+                   .optional_text("languageCode", track.language));
+  }
+  co_return call.ok("videoInfo",
+                    call.element().text("id", to_text(film.id)).list(captions).list(sounds));
 }
 
 /// The protocol cannot name a track, so Airsonic's `captionId` does. Without it, the person's
 /// languages choose one, or else the first is sent.
-void get_captions(const CallPtr& call) {
-  const auto wanted = call->parameters().numbers("captionId");
-  const bool is_webvtt = ascii_lower(call->parameters().text("format")) == "vtt";
-  call->show_named("id", is_video_item, [call, wanted, is_webvtt](const home::Item& film) {
-    const auto count = film.details.subtitles.size();
-    const auto preferred = media::plan_playback(film, {}).subtitles.track.value_or(0);
-    media::Fetch fetch;
-    fetch.rendition.format = is_webvtt ? home::RenditionFormat::webvtt : home::RenditionFormat::srt;
-    fetch.rendition.subtitle =
-        !wanted.empty() ? wanted.front() : (preferred < count ? preferred : 0);
-    if (fetch.rendition.subtitle < count) {
-      serve_item(call, film, fetch, call->common_fields());
-    } else {
-      call->fail(Failure{FailureCode::not_found, "This film has no such subtitles."});
-    }
-  });
+Task<Answer> get_captions(Call& call) {
+  const auto wanted = call.parameters().numbers("captionId");
+  const bool is_webvtt = ascii_lower(call.parameters().text("format")) == "vtt";
+  const auto film = co_await call.show_named("id", is_video_item);
+  const auto count = film.details.subtitles.size();
+  const auto preferred = media::plan_playback(film, {}).subtitles.track.value_or(0);
+  media::Fetch fetch;
+  fetch.rendition.format = is_webvtt ? home::RenditionFormat::webvtt : home::RenditionFormat::srt;
+  fetch.rendition.subtitle = !wanted.empty() ? wanted.front() : (preferred < count ? preferred : 0);
+  if (fetch.rendition.subtitle >= count) {
+    co_return call.refuse(FailureCode::not_found, "This film has no such subtitles.");
+  }
+  co_return serve_item(call, film, fetch, call.common_fields());
 }
 
 /// Reads a bit rate such as "1000" or "1000@480x360".
@@ -120,18 +113,6 @@ std::string repeated_query(Parameters& parameters) {
   return query;
 }
 
-void send_hls_text(const CallPtr& call, const Result<std::string>& playlist) {
-  if (!playlist) {
-    call->fail(playlist.error());
-    return;
-  }
-  auto response = media::hls_response(playlist);
-  for (const auto common = call->common_fields(); const auto& field : common.all()) {
-    response.fields.set(field.name, field.value);
-  }
-  call->exchange()->respond(std::move(response));
-}
-
 /// Apps do not say what they play, so they get H.264 and AAC.
 home::Rendition hls_rendition(const home::Item& item, media::PlaybackChoices choices) {
   auto& kbps = choices.bitrate_max_kbps;
@@ -151,25 +132,21 @@ home::Rendition hls_rendition(const home::Item& item, media::PlaybackChoices cho
   return media::plan_playback(item, player, choices).rendition;
 }
 
-void send_hls_segments(const CallPtr& call, const home::Item& item,
-                       const media::PlaybackChoices& choices) {
+Task<std::string> list_hls_segments(Call& call, const home::Item& item,
+                                    const media::PlaybackChoices& choices) {
   const auto url_of = [id = to_text(item.id), stamp = media::film_stamp(item),
-                       query = repeated_query(call->parameters())](const home::Rendition& part) {
+                       query = repeated_query(call.parameters())](const home::Rendition& part) {
     // Some players insist on a known extension at the end of a segment's URL.
     return fmt::format("getTranscodeStream?mediaId={}&transcodeParams={}{}{}&suffix=.{}", id,
                        rendition_token(part), stamp.empty() ? "" : "&stamp=" + stamp, query,
                        part.format == home::RenditionFormat::hls_segment ? "ts" : "mp4");
   };
   auto rendition = hls_rendition(item, choices);
-  if (is_video_item(item) && call->parameters().has("besideCopy")) {
+  if (is_video_item(item) && call.parameters().has("besideCopy")) {
     rendition.starts_at_key_frame = true;
   }
-  const auto send = [call, url_of, rendition, item](const auto& key_frames) {
-    send_hls_text(call, key_frames
-                            ? media::hls_playlist(item, rendition, key_frames.value(), url_of)
-                            : key_frames.error());
-  };
-  media::fetch_key_frames(*call->caller().source, call->caller().home, item, send);
+  const auto key_frames = co_await media::fetch_key_frames(call.library(), item);
+  co_return media::hls_playlist(item, rendition, key_frames, url_of);
 }
 
 /// If one variant copies the picture, all must be cut at its key frames.
@@ -191,39 +168,43 @@ std::string subsonic_variants(Parameters& parameters, const home::Item& item,
 }
 
 /// Several bit rates give a multivariant playlist.
-void get_hls(const CallPtr& call) {
-  auto bitrates = call->parameters().texts("bitRate");
+Task<Answer> get_hls(Call& call) {
+  auto bitrates = call.parameters().texts("bitRate");
   bitrates.resize(std::clamp<std::size_t>(bitrates.size(), 1, hls_variants_max));
   // A wrong value must be noted before the library is asked.
   for (const auto bitrate : bitrates) {
-    read_hls_choices(call->parameters(), bitrate);
+    read_hls_choices(call.parameters(), bitrate);
   }
-  call->show_named("id", is_playable, [call, bitrates](const home::Item& card) {
-    auto& parameters = call->parameters();
-    // All variants must be of one file, so the highest rate chooses it. Zero is no limit.
-    const auto highest = std::ranges::max(bitrates, {}, [&parameters](std::string_view bitrate) {
-      return read_hls_choices(parameters, bitrate).bitrate_max_kbps - 1U;
-    });
-    const auto choices = read_hls_choices(parameters, highest);
-    const StreamOptions limits{.bitrate_max_kbps = choices.bitrate_max_kbps,
-                               .height_max = choices.height_max};
-    // An audioTrack is one of those that getVideoInfo has listed for this very file.
-    const auto item =
-        choices.sound || parameters.has("thisVersion") ? card : choose_version(card, limits);
-    if (bitrates.size() > 1) {
-      send_hls_text(call, subsonic_variants(parameters, item, bitrates, !card.versions.empty()));
-    } else {
-      send_hls_segments(call, item, choices);
-    }
+  const auto card = co_await call.show_named("id", is_playable);
+  auto& parameters = call.parameters();
+  // All variants must be of one file, so the highest rate chooses it. Zero is no limit.
+  const auto highest = std::ranges::max(bitrates, {}, [&parameters](std::string_view bitrate) {
+    return read_hls_choices(parameters, bitrate).bitrate_max_kbps - 1U;
   });
+  const auto choices = read_hls_choices(parameters, highest);
+  const StreamOptions limits{.bitrate_max_kbps = choices.bitrate_max_kbps,
+                             .height_max = choices.height_max};
+  // An audioTrack is one of those that getVideoInfo has listed for this very file.
+  const auto item =
+      choices.sound || parameters.has("thisVersion") ? card : choose_version(card, limits);
+  std::string playlist;
+  if (bitrates.size() > 1) {
+    playlist = subsonic_variants(parameters, item, bitrates, !card.versions.empty());
+  } else {
+    playlist = co_await list_hls_segments(call, item, choices);
+  }
+  auto response = media::hls_response(playlist);
+  for (const auto common = call.common_fields(); const auto& field : common.all()) {
+    response.fields.set(field.name, field.value);
+  }
+  call.exchange()->respond(std::move(response));
+  co_return Answer{};
 }
 
 }  // namespace
 
 void add_video_methods(Methods& methods) {
-  methods["getVideos"] = [](const CallPtr& call) {
-    list_videos(call, std::make_shared<ElementList>(call->list("video")), 0);
-  };
+  methods["getVideos"] = get_videos;
   methods["getVideoInfo"] = get_video_info;
   methods["getCaptions"] = get_captions;
   methods["hls"] = get_hls;

@@ -27,8 +27,8 @@ class LongQueue : public ::testing::Test {
     wish.wants_one_batch = true;
     source_.items_read = 0;
     Queued queued;
-    const auto collector = std::make_shared<TrackCollector>(source_, wish);
-    collector->first([&queued](const Result<TrackBatch>& batch) {
+    TrackCollector collector(source_, wish);
+    collector.first().then([&queued](const Result<TrackBatch>& batch) {
       ASSERT_TRUE(batch) << batch.error().detail;
       queued = {{}, batch.value().index, batch.value().is_truncated};
       for (const auto& track : batch.value().tracks) {
