@@ -48,8 +48,8 @@ function(hearth_add_test name)
 endfunction()
 
 # A test costs less to compile than its headers, so there are few programs, of large units.
-set(programs tidy messages storage actors library replication sim sim_run nodes_common nodes_home
-  nodes_cluster)
+set(programs tidy messages storage actors library replication sim sim_run tasks nodes_common
+  nodes_home nodes_cluster)
 foreach(program IN LISTS programs)
   add_executable(${program}_tests)
   target_include_directories(${program}_tests PRIVATE "${CMAKE_BINARY_DIR}/test_root")

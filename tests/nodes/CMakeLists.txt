@@ -4,6 +4,9 @@ hearth_test(nodes IN nodes_cluster
     nodes/cluster/edge/check_queue_test.cpp
   LINKS hearth::node_edge hearth::node_relay hearth::node_socket)
 
+# A program of its own, so that CI builds little for it under the sanitizers.
+hearth_test(tasks SOURCES nodes/common/http/task_test.cpp LINKS hearth::node_http)
+
 hearth_test(nodes_web IN nodes_home
   SOURCES
     nodes/common/http/byte_range_test.cpp nodes/cli/client_commands_test.cpp

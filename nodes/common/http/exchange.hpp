@@ -9,7 +9,7 @@
 namespace hearth::http {
 
 /// One request and the way to answer it. Everything happens on the event loop's thread. An exchange
-/// that is dropped unanswered answers 500 by itself.
+/// that is dropped unanswered answers 500 by itself, unless its client has gone.
 class Exchange {
  public:
   Exchange() = default;

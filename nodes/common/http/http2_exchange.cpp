@@ -42,7 +42,7 @@ Http2Exchange::Http2Exchange(std::shared_ptr<Http2Session> session,
     : session_(std::move(session)), stream_(std::move(stream)), request_(std::move(request)) {}
 
 Http2Exchange::~Http2Exchange() {
-  if (!begun_) {
+  if (!begun_ && stream_->phase != Http2Stream::Phase::over) {
     respond(problem(500, "not_answered", "Nobody answered this request."));
   } else if (left_ != 0) {
     abort();

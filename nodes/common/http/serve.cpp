@@ -25,18 +25,11 @@ Task<> respond_with(ExchangePtr exchange, Task<Response> handler) {
 
 void serve(const ExchangePtr& exchange, Task<> handler, bool only_reads) {
   auto task = respond_to_error(exchange, std::move(handler));
-  if (!only_reads || !task.is_pending()) {
+  if (only_reads && task.is_pending()) {
+    exchange->on_client_gone(std::move(task).detach_cancellable());
+  } else {
     std::move(task).detach();
-    return;
   }
-  exchange->on_client_gone(
-      [weak = std::weak_ptr(exchange), cancel = std::move(task).detach_cancellable()] {
-        const auto left = weak.lock();
-        cancel();
-        if (left) {
-          left->abort();  // Otherwise it would be counted as an answer with status 500.
-        }
-      });
 }
 
 void serve(const ExchangePtr& exchange, Task<> handler) {

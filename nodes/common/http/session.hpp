@@ -41,6 +41,7 @@ class Session final : public Connection, public std::enable_shared_from_this<Ses
   void send_chunk(Bytes chunk, bool last, std::function<void()> taken);
   void watch(std::function<void()> gone);
   void count(unsigned status) const;
+  [[nodiscard]] bool is_open() const { return socket_.is_open(); }
   [[nodiscard]] bool is_winding_down() const { return is_winding_down_; }
   /// Null unless the server is public.
   [[nodiscard]] ConnectionBudget* budget() const { return transport_->budget(); }

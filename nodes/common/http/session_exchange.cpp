@@ -13,7 +13,7 @@ SessionExchange::SessionExchange(std::shared_ptr<Session> session, Request reque
     : session_(std::move(session)), request_(std::move(request)) {}
 
 SessionExchange::~SessionExchange() {
-  if (!begun_) {
+  if (!begun_ && session_->is_open()) {
     respond(problem(500, "not_answered", "Nobody answered this request."));
   } else if (left_ != 0) {
     session_->close();
