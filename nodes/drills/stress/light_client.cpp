@@ -2,6 +2,7 @@
 
 #include "messages/home/list_messages.hpp"
 #include "messages/seal/random.hpp"
+#include "nodes/home/media/library.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -66,14 +67,17 @@ void LightClient::begin_round() {
     has_session_ = true;
     search();
   };
-  source_.browse(home_, {{}, {}, limits::page_items_default},
-                 timed(has_session_ ? context_.tally.browse : context_.tally.session,
-                       context_.tracks.tracks().size(), listed));
+  auto reply = timed(has_session_ ? context_.tally.browse : context_.tally.session,
+                     context_.tracks.tracks().size(), listed);
+  media::Library(source_, home_)
+      .browse({{}, {}, limits::page_items_default})
+      .then(std::move(reply));
 }
 
 void LightClient::search() {
-  source_.search(home_, {track().scanned.item.title, {}, limits::page_items_default},
-                 timed(context_.tally.search, 1, [this](const home::Item& item) { play(item); }));
+  const home::SearchItems query{track().scanned.item.title, {}, limits::page_items_default};
+  auto reply = timed(context_.tally.search, 1, [this](const home::Item& item) { play(item); });
+  media::Library(source_, home_).search(query).then(std::move(reply));
 }
 
 void LightClient::play(const home::Item& item) {

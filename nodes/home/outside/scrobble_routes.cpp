@@ -7,7 +7,7 @@
 #include "nodes/common/http/uri.hpp"
 #include "nodes/home/api/account_thread.hpp"
 #include "nodes/home/api/json_body.hpp"
-#include "nodes/home/media/media_source.hpp"
+#include "nodes/home/media/library.hpp"
 #include "nodes/home/outside/scrobbler.hpp"
 #include "nodes/home/setup/folder_answers.hpp"
 
@@ -31,55 +31,36 @@ http::Response scrobble_response(const ScrobbleStatus& status) {
 }
 
 /// Finds the account of the caller, or of the person whom the owner names in the query.
-void find_listener(const ScrobbleContext& context, const home::AccessCaller& caller,
-                   const http::Request& request, const media::Reply<AccountId>& reply) {
+Task<AccountId> find_listener(const ScrobbleContext& context, const home::AccessCaller& caller,
+                              const http::Request& request) {
   const auto query = http::Query::parse(request.query);
   const auto person = query ? query->find("person") : std::optional<std::string>("");
   if (!person) {
-    reply(caller.personal_account());
-    return;
+    co_return caller.personal_account();
   }
   if (!caller.rights.is_owner()) {
-    reply(Error{ErrorCode::not_allowed, "only the owner may name a person"});
-    return;
+    co_return Error{ErrorCode::not_allowed, "only the owner may name a person"};
   }
-  const auto find = [reply, name = *person](const Result<home::AccessShown>& shown) {
-    if (!shown) {
-      reply(shown.error());
-    } else if (const auto known = home::person_named(name, shown.value().grants)) {
-      reply(home::account_of_person(name));
-    } else {
-      reply(known.error());
-    }
-  };
-  context.library.manage(context.home, {home::ListGrants{home::GrantKind::person}}, find);
+  const media::Library library(context.library, context.home);
+  const auto persons = co_await library.manage({home::ListGrants{home::GrantKind::person}});
+  co_await home::person_named(*person, persons.grants);
+  co_return home::account_of_person(*person);
 }
 
-void answer_change(const ScrobbleContext& context, const http::ExchangePtr& exchange,
-                   const ScrobbleChange& change, const AccountId& account) {
+/// Without a `change`, the answer does not wait for those that others make.
+Task<> answer_listener(const ScrobbleContext& context, const home::AccessCaller& caller,
+                       const ScrobbleChange& change, const http::ExchangePtr& exchange) {
+  const auto account = co_await find_listener(context, caller, exchange->request());
+  if (!change) {
+    exchange->respond(scrobble_response(context.scrobbler.status(account)));
+    co_return {};
+  }
   context.thread.answer(
       exchange, [&scrobbler = context.scrobbler, change, account, request = exchange->request()] {
         const auto done = change(account, request);
         return done ? scrobble_response(scrobbler.status(account)) : http::problem_of(done.error());
       });
-}
-
-/// Without a `change`, the answer does not wait for those that others make.
-http::RouteHandler scrobble_handler(const ScrobbleContext& context,
-                                    const home::AccessCaller& caller,
-                                    const ScrobbleChange& change) {
-  return [context, caller, change](const http::ExchangePtr& exchange, const auto& /*values*/) {
-    const auto answer = [context, change, exchange](const Result<AccountId>& account) {
-      if (!account) {
-        exchange->respond(http::problem_of(account.error()));
-      } else if (!change) {
-        exchange->respond(scrobble_response(context.scrobbler.status(account.value())));
-      } else {
-        answer_change(context, exchange, change, account.value());
-      }
-    };
-    find_listener(context, caller, exchange->request(), answer);
-  };
+  co_return {};
 }
 
 Result<std::string> sole_text(const http::Request& request, const char* name) {
@@ -93,7 +74,11 @@ void add_scrobble_routes(http::Router& router, const ScrobbleContext& context,
                          const home::Grant& login) {
   auto& scrobbler = context.scrobbler;
   const auto add = [&](const char* method, const char* path, const ScrobbleChange& change) {
-    router.add({method, path}, scrobble_handler(context, home::AccessCaller::of(login), change));
+    router.add({method, path},
+               [context, caller = home::AccessCaller::of(login), change](
+                   const http::ExchangePtr& exchange, const http::PathValues& /*values*/) {
+                 return answer_listener(context, caller, change, exchange);
+               });
   };
   add("GET", "/api/v1/scrobbling", {});
   add("PUT", "/api/v1/scrobbling",

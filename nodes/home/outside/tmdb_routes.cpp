@@ -8,6 +8,7 @@
 #include "nodes/common/http/uri.hpp"
 #include "nodes/home/api/account_thread.hpp"
 #include "nodes/home/api/json_body.hpp"
+#include "nodes/home/media/library.hpp"
 #include "nodes/home/outside/tmdb_service.hpp"
 #include "nodes/home/setup/folder_answers.hpp"
 
@@ -111,29 +112,22 @@ struct MatchedVideo {
 };
 
 /// A series or a season goes by its first episode.
-void find_video(const TmdbContext& context, const NodeId& home_id, const Result<home::Item>& item,
-                const media::Reply<MatchedVideo>& reply) {
-  if (!item) {
-    reply(item.error());
-  } else if (item.value().kind == home::ItemKind::video) {
-    context.locate(item.value().id, [reply, id = item.value().id](const auto& place) {
-      reply(place ? Result<MatchedVideo>({id, place.value()}) : place.error());
-    });
-  } else if (item.value().collection == home::Collection::series ||
-             item.value().collection == home::Collection::season) {
-    const auto take_first = [context, home_id, reply](const Result<home::ItemsPage>& page) {
-      if (!page) {
-        reply(page.error());
-      } else if (page.value().items.empty()) {
-        reply(Error{ErrorCode::item_gone, "it has no episodes"});
-      } else {
-        find_video(context, home_id, page.value().items.front(), reply);
-      }
-    };
-    context.library.browse(home_id, {item.value().id, "", 1}, take_first);
-  } else {
-    reply(Error{ErrorCode::value_invalid, "only a film or a series has a match at TMDB"});
+Task<MatchedVideo> find_video(const TmdbContext& context, media::Library library, ItemId id) {
+  auto item = co_await library.show(id);
+  while (item.kind != home::ItemKind::video) {
+    if (item.collection != home::Collection::series &&
+        item.collection != home::Collection::season) {
+      co_return Error{ErrorCode::value_invalid, "only a film or a series has a match at TMDB"};
+    }
+    auto page = co_await library.browse({item.id, "", 1});
+    if (page.items.empty()) {
+      co_return Error{ErrorCode::item_gone, "it has no episodes"};
+    }
+    item = std::move(page.items.front());
   }
+  auto place = co_await Task<home::VideoPlace>::of_reply(
+      [&](auto reply) { context.locate(item.id, std::move(reply)); });
+  co_return MatchedVideo{item.id, std::move(place)};
 }
 
 http::Response match_response(const TmdbContext& context, const MatchedVideo& video) {
@@ -207,37 +201,28 @@ http::Response tmdb_problem(const Error& error) {
   return http::problem_of({is_tmdbs ? ErrorCode::unreachable : error.code, error.detail});
 }
 
-void answer_with_work(const TmdbContext& context, const http::ExchangePtr& exchange, MatchWork work,
-                      const MatchedVideo& video) {
+/// `work` may block. Without it, the answer is the match as it is.
+Task<> answer_about_match(const TmdbContext& context, MatchWork work,
+                          const http::ExchangePtr& exchange, const http::PathValues& values) {
+  const auto home_id = NodeId::parse(values.at("home"));
+  const auto item = ItemId::parse(values.at("item"));
+  if (!home_id || !item) {
+    co_return Error{home_id ? ErrorCode::item_unknown : ErrorCode::home_unknown, ""};
+  }
+  const auto video = co_await find_video(context, {context.library, *home_id}, *item);
+  if (work == nullptr) {
+    exchange->respond(match_response(context, video));
+    co_return {};
+  }
   context.thread.answer(exchange, [context, work, video, request = exchange->request()] {
     const auto response = work(context, video, request);
     return response ? response.value() : tmdb_problem(response.error());
   });
+  co_return {};
 }
 
-/// `work` may block. Without it, the answer is the match as it is.
 http::RouteHandler match_handler(const TmdbContext& context, MatchWork work) {
-  return [context, work](const http::ExchangePtr& exchange, const http::PathValues& values) {
-    const auto home_id = NodeId::parse(values.at("home"));
-    const auto item = ItemId::parse(values.at("item"));
-    if (!home_id || !item) {
-      exchange->respond(
-          http::problem_of({home_id ? ErrorCode::item_unknown : ErrorCode::home_unknown, ""}));
-      return;
-    }
-    const auto answer = [context, work, exchange](const Result<MatchedVideo>& video) {
-      if (!video) {
-        exchange->respond(http::problem_of(video.error()));
-      } else if (work == nullptr) {
-        exchange->respond(match_response(context, video.value()));
-      } else {
-        answer_with_work(context, exchange, work, video.value());
-      }
-    };
-    context.library.show(*home_id, *item, [context, home_id, answer](const auto& shown) {
-      find_video(context, *home_id, shown, answer);
-    });
-  };
+  return http::serving(std::bind_front(answer_about_match, context, work));
 }
 
 }  // namespace

@@ -5,6 +5,7 @@
 #include "nodes/common/support/text/terminal.hpp"
 #include "nodes/common/support/text/time_text.hpp"
 #include "nodes/home/backup/rejoin.hpp"
+#include "nodes/home/media/library.hpp"
 
 #include <algorithm>
 #include <string>
@@ -147,7 +148,7 @@ void FolderHealth::follow(const home::LibraryNotice& notice, http::EventLoop& lo
   };
   // The end of a scan counts too, because one follows the removal of a missing folder.
   if (notice.kind != home::LibraryNotice::Kind::changed) {
-    loop.post([&library, home, take] { library.show_scan(home, take); });
+    loop.post([&library, home, take] { media::Library(library, home).show_scan().then(take); });
   }
 }
 

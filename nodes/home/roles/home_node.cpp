@@ -22,6 +22,7 @@
 #include "nodes/home/local/object_reader.hpp"
 #include "nodes/home/local/stream_server.hpp"
 #include "nodes/home/local/tile_preparer.hpp"
+#include "nodes/home/media/library.hpp"
 #include "nodes/home/roles/api_login.hpp"
 #include "nodes/home/roles/direct_port.hpp"
 #include "nodes/home/roles/home_account.hpp"
@@ -118,10 +119,8 @@ class HomeNode::Impl {
 
   Result<home::AccessShown> manage(const home::AccessQuestion& question) {
     std::promise<Result<home::AccessShown>> shown;
-    loop_.post([&] {
-      source_->manage(address_.id, question,
-                      [&shown](const auto& answer) { shown.set_value(answer); });
-    });
+    const auto take = [&shown](const auto& answer) { shown.set_value(answer); };
+    loop_.post([&] { media::Library(*source_, address_.id).manage(question).then(take); });
     return shown.get_future().get();
   }
 
@@ -355,9 +354,8 @@ class HomeNode::Impl {
   std::optional<Result<void>> wait_until_loaded() {
     const auto loaded = loaded_.get_future();
     report_scan();
-    loop_.post([this] {
-      source_->show_scan(address_.id, [this](const auto& /*scan*/) { loaded_.set_value(); });
-    });
+    const auto take = [this](const auto& /*scan*/) { loaded_.set_value(); };
+    loop_.post([this, take] { media::Library(*source_, address_.id).show_scan().then(take); });
     std::optional<Result<void>> ended;
     while (!ended && loaded.wait_for(Millis{20}) != std::future_status::ready) {
       ended = stop_.wait(Millis{0});
@@ -389,7 +387,7 @@ class HomeNode::Impl {
         observer_.library(*notice);
       }
     };
-    loop_.post([this, tell] { source_->show_scan(address_.id, tell); });
+    loop_.post([this, tell] { media::Library(*source_, address_.id).show_scan().then(tell); });
   }
 
   // The machine's commands. None of them waits.

@@ -3,6 +3,7 @@
 #include "nodes/common/support/monitoring/logging.hpp"
 #include "nodes/home/api/account_thread.hpp"
 #include "nodes/home/local/local_source.hpp"
+#include "nodes/home/media/library.hpp"
 #include "nodes/home/media/progress_rule.hpp"
 #include "nodes/home/outside/scrobble_routes.hpp"
 #include "nodes/home/outside/scrobbler.hpp"
@@ -23,7 +24,8 @@ struct HomeOutside::Parts {
 
   void rescan(const home::ScanScope& scope) const {
     if (scope.folder.empty()) {
-      context.loop.post([this] { context.library.start_scan(context.id, [](const auto&) {}); });
+      context.loop.post(
+          [this] { media::Library(context.library, context.id).start_scan().detach(); });
     } else {
       context.post(home::FolderChanged{scope});
     }

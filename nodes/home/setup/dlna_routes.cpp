@@ -31,44 +31,32 @@ http::Response dlna_status(const dlna::PermanentServer& server, bool lacks_folde
   return fresh_json(json);
 }
 
-void show_dlna(dlna::PermanentServer& server, const http::ExchangePtr& exchange) {
-  server.lacks_folders(
-      [&server, exchange](bool lacks) { exchange->respond(dlna_status(server, lacks)); });
+Task<http::Response> show_dlna(dlna::PermanentServer& server) {
+  const bool lacks_folders = co_await Task<bool>::of_reply(
+      [&server](const http::Reply<bool>& reply) { server.lacks_folders(reply); });
+  co_return dlna_status(server, lacks_folders);
 }
 
-void change_dlna(dlna::PermanentServer& server, const http::ExchangePtr& exchange) {
+Task<http::Response> change_dlna(dlna::PermanentServer& server, const http::Request& request) {
   using Type = gateway::JsonMember::Type;
-  const auto body = gateway::json_body(
-      exchange->request(),
-      {{"enabled", Type::flag}, {"everything", Type::flag}, {"folders", Type::texts}});
-  if (!body) {
-    exchange->respond(http::problem_of(body.error()));
-    return;
-  }
-  const auto& wish = body.value();
-  const bool is_switched = wish.contains("enabled");
+  auto body = gateway::json_body(
+      request, {{"enabled", Type::flag}, {"everything", Type::flag}, {"folders", Type::texts}});
+  const auto wish = co_await std::move(body);
   const bool is_on = wish.value("enabled", server.is_on());
   if (is_on != server.is_on() && !server.fixed_by().empty()) {
-    exchange->respond(refuse_fixed("dlna_fixed", server.fixed_by()));
-    return;
+    co_return refuse_fixed("dlna_fixed", server.fixed_by());
   }
-  const auto turn = [&server, exchange, is_switched, is_on](const Result<void>& chosen) {
-    const auto done = chosen && is_switched ? server.turn(is_on) : chosen;
-    if (done) {
-      show_dlna(server, exchange);
-    } else {
-      exchange->respond(http::problem_of(done.error()));
+  if (wish.contains("everything") || wish.contains("folders")) {
+    dlna::ShownFolders wanted{wish.value("everything", false)};
+    for (const auto& text : wish.value("folders", std::vector<std::string>())) {
+      wanted.some.push_back(ItemId::parse(text).value_or(ItemId{}));  // No folder has that id.
     }
-  };
-  if (!wish.contains("everything") && !wish.contains("folders")) {
-    turn({});
-    return;
+    co_await Task<>::of_reply([&](const auto& reply) { server.household().choose(wanted, reply); });
   }
-  dlna::ShownFolders wanted{wish.value("everything", false)};
-  for (const auto& text : wish.value("folders", std::vector<std::string>())) {
-    wanted.some.push_back(ItemId::parse(text).value_or(ItemId{}));  // No folder has that id.
+  if (wish.contains("enabled")) {
+    co_await server.turn(is_on);
   }
-  server.household().choose(wanted, turn);
+  co_return co_await show_dlna(server);
 }
 
 http::Response networks_answer(const Result<void>& done) {
@@ -80,10 +68,11 @@ http::Response networks_answer(const Result<void>& done) {
 void add_dlna_routes(http::Router& router, dlna::PermanentServer& server) {
   router.add(
       {"GET", "/api/v1/manage/dlna"},
-      [&server](const auto& exchange, const auto& /*values*/) { show_dlna(server, exchange); });
-  router.add(
-      {"PUT", "/api/v1/manage/dlna"},
-      [&server](const auto& exchange, const auto& /*values*/) { change_dlna(server, exchange); });
+      [&server](const auto& /*exchange*/, const auto& /*values*/) { return show_dlna(server); });
+  router.add({"PUT", "/api/v1/manage/dlna"},
+             [&server](const auto& exchange, const auto& /*values*/) {
+               return change_dlna(server, exchange->request());
+             });
   router.add({"POST", "/api/v1/manage/networks"},
              [&server](const auto& exchange, const auto& /*values*/) {
                exchange->respond(networks_answer(server.approve_networks()));

@@ -1,5 +1,6 @@
 #include "nodes/home/setup/health_routes.hpp"
 
+#include "nodes/common/http/serve.hpp"
 #include "nodes/common/sandbox/program_run.hpp"
 #include "nodes/common/support/config/home_choices.hpp"
 #include "nodes/common/support/files/files.hpp"
@@ -7,7 +8,7 @@
 #include "nodes/common/support/program/version.hpp"
 #include "nodes/home/backup/backup_folder.hpp"
 #include "nodes/home/dlna/permanent_server.hpp"
-#include "nodes/home/media/media_source.hpp"
+#include "nodes/home/media/library.hpp"
 #include "nodes/home/setup/folder_answers.hpp"
 #include "nodes/home/setup/upkeep.hpp"
 #include "storage/input/bounded_json.hpp"
@@ -132,21 +133,27 @@ HealthRoutes::HealthRoutes(const RunningHome& home, std::filesystem::path data, 
       doctor_(home.loop, doctor_patience + folder_patience) {}
 
 void HealthRoutes::show(const http::ExchangePtr& exchange) {
-  upkeep_.refresh_release(Upkeep::release_age_shown);
-  backup_disk_.read<OnDisk>(
-      [data = data_] {
-        const auto folder = backup::backup_folder(data);
-        const bool is_found = folder == data / "backups" || is_there(folder);
-        return OnDisk{is_found ? std::string() : folder_text(folder), choice_problems(data)};
-      },
-      [this, exchange](const OnDisk* disk) {
-        home_.dlna.lacks_folders([this, exchange, found = disk != nullptr ? *disk : OnDisk()](
-                                     bool lacks) { show_known(exchange, found, lacks); });
-      });
+  http::serve(exchange, report());
 }
 
-void HealthRoutes::show_known(const http::ExchangePtr& exchange, const OnDisk& disk,
-                              bool lacks_dlna_folders) const {
+/// A disk that does not answer gives no findings.
+Task<HealthRoutes::OnDisk> HealthRoutes::read_on_disk() {
+  const auto look = [data = data_] {
+    const auto folder = backup::backup_folder(data);
+    const bool is_found = folder == data / "backups" || is_there(folder);
+    return OnDisk{is_found ? std::string() : folder_text(folder), choice_problems(data)};
+  };
+  return Task<OnDisk>::of_reply([&](const media::Reply<OnDisk>& reply) {
+    backup_disk_.read<OnDisk>(
+        look, [reply](const OnDisk* disk) { reply(disk != nullptr ? *disk : OnDisk()); });
+  });
+}
+
+Task<http::Response> HealthRoutes::report() {
+  upkeep_.refresh_release(Upkeep::release_age_shown);
+  const auto disk = co_await read_on_disk();
+  const bool lacks_dlna_folders = co_await Task<bool>::of_reply(
+      [this](const media::Reply<bool>& reply) { home_.dlna.lacks_folders(reply); });
   auto known = nlohmann::ordered_json::array();
   bool has_backup_failed = false;
   const auto upkeep = upkeep_.status();
@@ -172,19 +179,13 @@ void HealthRoutes::show_known(const http::ExchangePtr& exchange, const OnDisk& d
   if (lacks_dlna_folders) {
     known.push_back(finding_json("dlna-folders", dlna::no_folders_problem));
   }
-  home_.library.show_scan(home_.id, [exchange, known, upkeep](const Result<home::ScanShown>& scan) {
-    if (!scan) {
-      exchange->respond(http::problem_of(scan.error()));
-      return;
-    }
-    auto findings = known;
-    for (const auto& folder : scan.value().missing) {
-      findings.push_back(finding_json(
-          "folders", "the media folder " + folder.path +
-                         " is missing: connect its disk, or remove the folder in the settings"));
-    }
-    exchange->respond(health_response(std::move(findings), upkeep));
-  });
+  const auto scan = co_await media::Library(home_.library, home_.id).show_scan();
+  for (const auto& folder : scan.missing) {
+    known.push_back(finding_json(
+        "folders", "the media folder " + folder.path +
+                       " is missing: connect its disk, or remove the folder in the settings"));
+  }
+  co_return health_response(std::move(known), upkeep);
 }
 
 void HealthRoutes::restart(const http::ExchangePtr& exchange) {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "nodes/common/http/task.hpp"
 #include "nodes/home/setup/disk_reader.hpp"
 #include "nodes/home/setup/manage_routes.hpp"
 
@@ -29,8 +30,8 @@ class HealthRoutes final {
     std::vector<std::string> choices;
   };
 
-  void show_known(const http::ExchangePtr& exchange, const OnDisk& disk,
-                  bool lacks_dlna_folders) const;
+  Task<OnDisk> read_on_disk();
+  Task<http::Response> report();
 
   RunningHome home_;
   std::filesystem::path data_;
