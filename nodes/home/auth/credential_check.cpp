@@ -4,6 +4,7 @@
 #include "actors/access/grant_rules.hpp"
 #include "messages/base/address_range.hpp"
 #include "messages/seal/digest.hpp"
+#include "nodes/home/media/library.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -92,83 +93,53 @@ void CredentialCheck::ask(std::optional<home::AccessCommand> command, const http
     }
     question = home::AccessQuestion{std::move(*command), request.is_lan};
   }
+  verify(std::move(question), source).then(std::move(reply));
+}
+
+Task<Verified> CredentialCheck::verify(std::optional<home::AccessQuestion> question,
+                                       std::string source) {
   const bool is_known = question && (known_.contains(credential_key(*question)) ||
                                      known_.contains(holder_key(*question, source)));
   const auto delay = is_known ? Millis{0} : pacer_.delay_for(source, http::EventLoop::now());
   if (!delay) {
-    reply(Error{ErrorCode::overloaded, "too many attempts from this address wait: try again"});
-    return;
+    co_return Error{ErrorCode::overloaded, "too many attempts from this address wait: try again"};
   }
-  const auto attempt =
-      std::make_shared<Attempt>(Attempt{std::move(question), source, std::move(reply)});
-  if (*delay == Millis{0}) {
-    find_homes(attempt);
-    return;
+  if (*delay != Millis{0}) {
+    co_await Task<>::after(loop_, *delay);
   }
-  delays_[attempt.get()] = loop_.after(*delay, [this, attempt] {
-    const auto running = delays_.extract(attempt.get());
-    find_homes(attempt);
-  });
-}
-
-void CredentialCheck::find_homes(const AttemptPtr& attempt) {
-  if (!attempt->question) {
-    refuse(*attempt);
-    return;
-  }
-  if (home_) {
-    attempt->homes = {*home_};
-    ask_next_home(attempt);
-    return;
-  }
-  source_.homes([this, attempt, hint = credential_in(*attempt->question).public_part](
-                    const Result<client::HomesView>& view) {
-    if (!view) {
-      attempt->reply(view.error());
-      return;
-    }
-    if (is_home_ && !view.value().homes.empty()) {
-      home_ = view.value().homes.front().home;
-    }
-    attempt->homes = home_ ? std::vector{*home_} : issuers(view.value(), hint);
-    ask_next_home(attempt);
-  });
-}
-
-void CredentialCheck::ask_next_home(const AttemptPtr& attempt) {
-  if (attempt->homes.empty() || !attempt->question) {
-    refuse(*attempt);
-    return;
-  }
-  const auto id = attempt->homes.back();
-  attempt->homes.pop_back();
-  const auto& question = *attempt->question;
-  source_.manage(id, question, [this, attempt, id, &question](const auto& shown) {
-    if (shown) {
-      if (const auto proof = credential_in(question); proof.is_reusable) {
-        remember(proof.is_salted ? holder_key(question, attempt->source)
-                                 : credential_key(question));
+  if (question) {
+    for (auto homes = co_await find_homes(*question); !homes.empty(); homes.pop_back()) {
+      auto shown = co_await media::Library(source_, homes.back()).manage(*question).result();
+      if (shown) {
+        if (const auto proof = credential_in(*question); proof.is_reusable) {
+          remember(proof.is_salted ? holder_key(*question, source) : credential_key(*question));
+        }
+        co_return Verified{homes.back(), std::move(shown.value())};
       }
-      attempt->reply(Verified{id, shown.value()});
-    } else if ((shown.error().code == ErrorCode::login_needed &&
-                !home::is_revocation(shown.error())) ||
-               !attempt->homes.empty()) {
-      ask_next_home(attempt);
-    } else {
-      attempt->reply(shown.error());
+      if (homes.size() == 1 &&
+          (shown.error().code != ErrorCode::login_needed || home::is_revocation(shown.error()))) {
+        co_return shown.error();
+      }
     }
-  });
+  }
+  // A revoked credential is no guess.
+  const bool was_valid = question && known_.contains(credential_key(*question));
+  if (!was_valid && pacer_.was_wrong(source, http::EventLoop::now())) {
+    co_return Error{ErrorCode::too_many_attempts,
+                    "this credential is wrong, like too many others from this address"};
+  }
+  co_return Error{ErrorCode::login_needed, ""};
 }
 
-/// A revoked credential is no guess.
-void CredentialCheck::refuse(const Attempt& attempt) {
-  const bool was_valid = attempt.question && known_.contains(credential_key(*attempt.question));
-  if (!was_valid && pacer_.was_wrong(attempt.source, http::EventLoop::now())) {
-    attempt.reply(Error{ErrorCode::too_many_attempts,
-                        "this credential is wrong, like too many others from this address"});
-  } else {
-    attempt.reply(Error{ErrorCode::login_needed, ""});
+Task<std::vector<NodeId>> CredentialCheck::find_homes(const home::AccessQuestion& question) {
+  if (!home_) {
+    const auto view = co_await media::homes_of(source_);
+    if (!is_home_ || view.homes.empty()) {
+      co_return issuers(view, credential_in(question).public_part);
+    }
+    home_ = view.homes.front().home;
   }
+  co_return std::vector<NodeId>(1, *home_);
 }
 
 void CredentialCheck::remember(const home::GrantId& key) {

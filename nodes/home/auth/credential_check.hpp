@@ -8,8 +8,6 @@
 
 #include <cstdint>
 #include <deque>
-#include <map>
-#include <memory>
 #include <optional>
 #include <set>
 #include <string>
@@ -24,7 +22,8 @@ struct Verified {
 };
 
 /// CredentialCheck takes a stranger's credential to the home that issued it, at the pace that the
-/// stranger's address has earned. It caches no verdict. Use it on the loop's thread.
+/// stranger's address has earned. It caches no verdict. Use it on the loop's thread, and destroy it
+/// after the loop has stopped.
 class CredentialCheck {
  public:
   /// `is_home`: `source` has a single home, which never changes. Both references outlive this.
@@ -34,21 +33,14 @@ class CredentialCheck {
   /// Asks `command` for the sender of `request`. No command stands for a malformed
   /// credential. Errors: those of `AccessQuestion`, `too_many_attempts` in place of `login_needed`
   /// once the address has guessed too often, and `overloaded` while too many of its attempts wait.
+  /// An attempt cannot be cancelled, so a wrong guess also counts if its client has left.
   void ask(std::optional<home::AccessCommand> command, const http::Request& request,
            media::Reply<Verified> reply);
 
  private:
-  struct Attempt {
-    std::optional<home::AccessQuestion> question;
-    std::string source;
-    media::Reply<Verified> reply;
-    std::vector<NodeId> homes = {};  ///< Those still to be asked, the next one last.
-  };
-  using AttemptPtr = std::shared_ptr<Attempt>;
-
-  void find_homes(const AttemptPtr& attempt);
-  void ask_next_home(const AttemptPtr& attempt);
-  void refuse(const Attempt& attempt);
+  Task<Verified> verify(std::optional<home::AccessQuestion> question, std::string source);
+  /// The homes that may have issued the credential. The last one is asked first.
+  Task<std::vector<NodeId>> find_homes(const home::AccessQuestion& question);
   void remember(const home::GrantId& key);
 
   http::EventLoop& loop_;
@@ -59,7 +51,6 @@ class CredentialCheck {
   /// Digests of credentials that were valid once, and of who showed them. They skip the queue.
   std::set<home::GrantId> known_;
   std::deque<home::GrantId> known_order_;
-  std::map<const Attempt*, std::shared_ptr<void>> delays_;
 };
 
 }  // namespace hearth::gateway
