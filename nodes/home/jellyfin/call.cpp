@@ -1,17 +1,12 @@
 #include "nodes/home/jellyfin/call.hpp"
 
-#include "messages/home/library_question.hpp"
-#include "messages/seal/random.hpp"
+#include "messages/home/personal_commands.hpp"
 #include "nodes/common/http/problem.hpp"
 #include "nodes/home/api/api.hpp"
 #include "storage/input/bounded_json.hpp"
 
 namespace hearth::jellyfin {
 namespace {
-
-bool is_lacking(const Error& error) {
-  return error.code == ErrorCode::item_unknown || error.code == ErrorCode::item_gone;
-}
 
 /// Removes the stores of the apps of which the home says that their access has ended.
 void remove_ended_stores(Server& server) {
@@ -25,7 +20,7 @@ void remove_ended_stores(Server& server) {
       }
     };
     if (const auto grant = ItemId::parse(at->path().stem().string())) {
-      server.library.manage(server.home, {home::CheckGrant{*grant}}, remove);
+      media::Library(server.library, server.home).manage({home::CheckGrant{*grant}}).then(remove);
     }
   }
 }
@@ -66,30 +61,30 @@ ItemId Call::id(std::string_view name) {
   return found.empty() ? ItemId{} : found.front();
 }
 
-void Call::ask(const home::LibraryQuestion& question, OnPage on_page, bool may_lack) {
-  if (has_client_gone || refuses_parameters()) {
-    return;
-  }
-  const auto reply = [self = shared_from_this(), done = std::move(on_page),
-                      may_lack](const Result<home::LibraryAnswer>& answer) {
-    if (answer) {
-      done(std::get<home::ItemsPage>(answer.value()));
-    } else if (may_lack && is_lacking(answer.error())) {
-      done({});
-    } else {
-      self->fail(answer.error());
-    }
-  };
-  app->source.ask(server.home, question, reply);
+Result<void> Call::check_parameters() const {
+  return in.error() ? Result<void>(*in.error()) : Result<void>();
 }
 
-void Call::show(const ItemId& item_id, OnItem on_item) {
-  ask(home::ShowItem{.item = item_id, .follows_heirs = true},
-      [done = std::move(on_item)](const home::ItemsPage& page) { done(page.items.at(0)); });
+Task<gateway::Verified> Call::verify(std::optional<home::AccessCommand> question) const {
+  return Task<gateway::Verified>::of_reply([&](media::Reply<gateway::Verified> reply) {
+    server.check.ask(std::move(question), exchange->request(), std::move(reply));
+  });
 }
 
-void Call::record(home::PersonalCommand command, OnPage on_page, std::int64_t made_at_ms) {
-  ask(change_by_app(std::move(command), made_at_ms), std::move(on_page));
+Task<home::ItemsPage> Call::browse(const home::BrowseItems& query) const {
+  co_await check_parameters();
+  co_return co_await library().browse(query);
+}
+
+Task<home::Item> Call::show(ItemId item_id, bool follows_heirs) const {
+  co_await check_parameters();
+  co_return co_await library().show(item_id, follows_heirs);
+}
+
+Task<home::ItemsPage> Call::record(home::PersonalCommand command, std::int64_t made_at_ms) const {
+  co_await check_parameters();
+  co_return co_await library().record(
+      {.command = std::move(command), .made_at_ms = made_at_ms, .spares_links = true});
 }
 
 Result<void> Call::keep(const std::string& key, Json value) const {
@@ -99,26 +94,16 @@ Result<void> Call::keep(const std::string& key, Json value) const {
   return app->store.put(key, std::move(value));
 }
 
-bool Call::refuses_parameters() const {
-  if (in.error()) {
-    fail(*in.error());
+void Call::finish(Result<Answer> answer) const {
+  if (answer && answer.value() && in.error()) {
+    answer = *in.error();
   }
-  return in.error().has_value();
-}
-
-void Call::send(const Json& json) const {
-  send_text(dumped(json));
-}
-
-void Call::send_text(std::string json) const {
-  if (!refuses_parameters()) {
-    const unsigned status = json.empty() ? 204 : 200;
-    exchange->respond(gateway::json_response(status, std::move(json)));
-  }
-}
-
-void Call::fail(const Error& error) const {
-  if (is_lacking(error)) {
+  if (answer) {
+    if (auto& json = answer.value()) {
+      const unsigned status = json->empty() ? 204 : 200;
+      exchange->respond(gateway::json_response(status, std::move(*json)));
+    }
+  } else if (const auto& error = answer.error(); media::is_missing(error)) {
     // The library's own detail would tell what an id decrypts to.
     exchange->respond(http::problem(404, "item_unknown", "No item has this id: refresh the list."));
   } else if (error.code == ErrorCode::login_needed) {
@@ -129,11 +114,12 @@ void Call::fail(const Error& error) const {
   }
 }
 
-home::PersonalChange change_by_app(home::PersonalCommand command, std::int64_t made_at_ms) {
-  return {.command = std::move(command),
-          .id = seal::random_id<home::ChangeId>(),
-          .made_at_ms = made_at_ms,
-          .spares_links = true};
+Answer json_answer(const Json& json) {
+  return dumped(json);
+}
+
+Answer no_content() {
+  return std::string();
 }
 
 std::string dumped(const Json& json) {

@@ -8,6 +8,7 @@
 #include "nodes/home/jellyfin/parameters.hpp"
 #include "nodes/home/jellyfin/service.hpp"
 #include "nodes/home/media/grant_source.hpp"
+#include "nodes/home/media/library.hpp"
 #include "nodes/home/media/play_progress.hpp"
 
 #include <memory>
@@ -53,13 +54,18 @@ class App {
   seal::AesBlock decrypt_;
 };
 
-/// Call is one request. The callbacks that wait for the home keep it alive. After a bad parameter,
-/// `ask` and `send` answer with 400, so a route reads its parameters first and need not check them.
-class Call final : public std::enable_shared_from_this<Call> {
- public:
-  using OnPage = std::function<void(const home::ItemsPage&)>;
-  using OnItem = std::function<void(const home::Item&)>;
+/// The JSON text that a route answers with. Without a value, the route has answered by itself.
+using Answer = std::optional<std::string>;
 
+[[nodiscard]] Answer json_answer(const Json& json);
+/// An empty text, which is sent as 204.
+[[nodiscard]] Answer no_content();
+
+/// Call is one request, and outlives the task of its route. After a bad parameter, `browse`,
+/// `show`, `record` and `finish` fail with 400, so a route reads its parameters first and need not
+/// check them.
+class Call final {
+ public:
   Call(Server& to, http::ExchangePtr asked)
       : server(to), exchange(std::move(asked)), in(exchange->request()) {}
 
@@ -70,36 +76,30 @@ class Call final : public std::enable_shared_from_this<Call> {
   /// The first of those, or zero.
   [[nodiscard]] ItemId id(std::string_view name);
 
-  /// Asks the home as `app`, and answers the request with any error. With `may_lack`, an unknown
-  /// item gives an empty page instead.
-  void ask(const home::LibraryQuestion& question, OnPage on_page, bool may_lack = false);
-  /// A former id gives its heir, under the heir's own id.
-  void show(const ItemId& item_id, OnItem on_item);
+  [[nodiscard]] Result<void> check_parameters() const;
+  /// See `CredentialCheck::ask`.
+  Task<gateway::Verified> verify(std::optional<home::AccessCommand> question) const;
+
+  /// The library as `app` sees it.
+  [[nodiscard]] media::Library library() const { return {app->source, server.home}; }
+  Task<home::ItemsPage> browse(const home::BrowseItems& query) const;
+  /// With `follows_heirs`, a former id gives its heir, under the heir's own id.
+  Task<home::Item> show(ItemId item_id, bool follows_heirs = true) const;
   /// Changes the data of the app's person, but no playlist that feeds a live link.
-  void record(home::PersonalCommand command, OnPage on_page, std::int64_t made_at_ms = 0);
+  Task<home::ItemsPage> record(home::PersonalCommand command, std::int64_t made_at_ms = 0) const;
   /// Puts a value into the app's store. Errors: those of `AppStore::put`.
   [[nodiscard]] Result<void> keep(const std::string& key, Json value) const;
 
-  /// Answers with 400 and returns true if a parameter was bad.
-  [[nodiscard]] bool refuses_parameters() const;
-  void send(const Json& json) const;
-  /// An empty text gives 204.
-  void send_text(std::string json) const;
-  void fail(const Error& error) const;
+  /// Sends what a route has returned. All errors are worded here.
+  void finish(Result<Answer> answer) const;
 
   Server& server;
   const http::ExchangePtr exchange;
   Parameters in;
   std::shared_ptr<App> app;  ///< Null for an open route.
   home::Item item;           ///< For a route that an id alone opens.
-  bool has_client_gone = false;
 };
 
-using CallPtr = std::shared_ptr<Call>;
-
-/// What `Call::record` asks, for a caller that handles errors itself.
-[[nodiscard]] home::PersonalChange change_by_app(home::PersonalCommand command,
-                                                 std::int64_t made_at_ms = 0);
 [[nodiscard]] std::string dumped(const Json& json);
 
 }  // namespace hearth::jellyfin

@@ -269,61 +269,56 @@ class FilterReader {
   ItemFilter filter_;
 };
 
-void read_all(const CallPtr& call, const home::Selection& wanted, const Call::OnItem& each,
-              const std::function<void()>& done) {
-  read_list(call, {{}, "", UINT32_MAX, {.selection = std::make_shared<home::Selection>(wanted)}},
-            each, [done](std::size_t /*total*/) { done(); });
+Task<std::uint32_t> read_all(const Call& call, home::Selection wanted, OnItem each) {
+  const home::ListOptions options{.selection =
+                                      std::make_shared<home::Selection>(std::move(wanted))};
+  return read_list(call, {{}, "", UINT32_MAX, options}, std::move(each));
 }
 
 /// A season or an episode without a rating has that of its series. As in Jellyfin, what is not
 /// rated passes a limit, unless `hasParentalRating` asks for a rating.
-void add_age_limits(const CallPtr& call, const ItemFilter& filter,
-                    const std::function<void(const ItemFilter&)>& then) {
-  const auto least = age_of_rating(call->in.text("minOfficialRating"));
-  const auto most = age_of_rating(call->in.text("maxOfficialRating"));
-  const auto is_rated = call->in.flag("hasParentalRating");
+Task<> add_age_limits(Call& call, ItemFilter& filter) {
+  const auto least = age_of_rating(call.in.text("minOfficialRating"));
+  const auto most = age_of_rating(call.in.text("maxOfficialRating"));
+  const auto is_rated = call.in.flag("hasParentalRating");
   if (!least && !most && !is_rated) {
-    then(filter);
-    return;
+    co_return {};
   }
-  const auto of_series = std::make_shared<std::map<ItemId, std::optional<std::uint32_t>>>();
-  auto limited = filter;
-  limited.tests.emplace_back([least, most, is_rated, of_series](const Item& item) {
-    const auto own = age_of_rating(item.details.film.credits.age_rating);
-    const auto age = own ? own : (*of_series)[item.context.film.series];
-    return is_rated.value_or(age.has_value()) == age.has_value() &&
-           (!age || (*age >= least.value_or(0) && *age <= most.value_or(UINT32_MAX)));
+  std::map<ItemId, std::optional<std::uint32_t>> of_series;
+  co_await read_all(call, {{home::ItemType::series}}, [&of_series](const Item& series) {
+    of_series[series.id] = age_of_rating(series.details.film.credits.age_rating);
   });
-  const auto note = [of_series](const Item& series) {
-    (*of_series)[series.id] = age_of_rating(series.details.film.credits.age_rating);
-  };
-  read_all(call, {{home::ItemType::series}}, note, [limited, then] { then(limited); });
+  filter.tests.emplace_back(
+      [least, most, is_rated, ages = std::move(of_series)](const Item& item) mutable {
+        const auto own = age_of_rating(item.details.film.credits.age_rating);
+        const auto age = own ? own : ages[item.context.film.series];
+        return is_rated.value_or(age.has_value()) == age.has_value() &&
+               (!age || (*age >= least.value_or(0) && *age <= most.value_or(UINT32_MAX)));
+      });
+  co_return {};
 }
 
 /// "Next up" leaves out the series of which nothing was played since that day.
-void add_cutoff(const CallPtr& call, const ItemFilter& filter,
-                const std::function<void(const ItemFilter&)>& then) {
-  const auto day = call->in.text("nextUpDateCutoff").substr(0, std::size("2000-01-01") - 1);
+Task<> add_cutoff(Call& call, ItemFilter& filter) {
+  const auto day = call.in.text("nextUpDateCutoff").substr(0, std::size("2000-01-01") - 1);
   if (day.empty()) {
-    then(filter);
-    return;
+    co_return {};
   }
   const auto is_recent = [day](const Item& episode) {
     return date_text(episode.context.marks.played_at_ms) >= day;
   };
-  const auto recent = std::make_shared<std::set<ItemId>>();
-  auto limited = filter;
-  limited.tests.emplace_back([recent, is_recent](const Item& item) {
-    return is_recent(item) || recent->contains(item.context.film.series);
-  });
-  const auto note = [recent, is_recent](const Item& episode) {
+  std::set<ItemId> recent;
+  const auto note = [&](const Item& episode) {
     // A mark without a play has no time, and so nothing speaks against its series.
     if (is_recent(episode) || episode.context.marks.played_at_ms == 0) {
-      recent->insert(episode.context.film.series);
+      recent.insert(episode.context.film.series);
     }
   };
-  read_all(call, {.types = {home::ItemType::episode}, .is_played = true}, note,
-           [limited, then] { then(limited); });
+  co_await read_all(call, {.types = {home::ItemType::episode}, .is_played = true}, note);
+  filter.tests.emplace_back([series = std::move(recent), is_recent](const Item& item) {
+    return is_recent(item) || series.contains(item.context.film.series);
+  });
+  co_return {};
 }
 
 }  // namespace
@@ -332,9 +327,11 @@ bool ItemFilter::passes(const home::Item& item) const {
   return std::ranges::all_of(tests, [&item](const auto& test) { return test(item); });
 }
 
-void with_item_filter(const CallPtr& call, const std::function<void(const ItemFilter&)>& then) {
-  add_age_limits(call, FilterReader(*call).read(),
-                 [call, then](const ItemFilter& filter) { add_cutoff(call, filter, then); });
+Task<ItemFilter> read_item_filter(Call& call) {
+  auto filter = FilterReader(call).read();
+  co_await add_age_limits(call, filter);
+  co_await add_cutoff(call, filter);
+  co_return filter;
 }
 
 }  // namespace hearth::jellyfin

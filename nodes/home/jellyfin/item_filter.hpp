@@ -17,7 +17,6 @@ struct ItemFilter {
 };
 
 /// Reads the request's filters, and asks the library for what they need to know about series.
-/// An error answers the call.
-void with_item_filter(const CallPtr& call, const std::function<void(const ItemFilter&)>& then);
+Task<ItemFilter> read_item_filter(Call& call);
 
 }  // namespace hearth::jellyfin

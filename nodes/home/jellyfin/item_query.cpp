@@ -1,6 +1,5 @@
 #include "nodes/home/jellyfin/item_query.hpp"
 
-#include "messages/home/library_question.hpp"
 #include "messages/seal/random.hpp"
 #include "nodes/common/http/text.hpp"
 #include "nodes/home/jellyfin/item_filter.hpp"
@@ -138,37 +137,16 @@ Types all_types() {
   return types;
 }
 
-void read_list(const CallPtr& call, home::BrowseItems list, const Call::OnItem& each,
-               const OnTotal& done, const std::string& words) {
+Task<std::uint32_t> read_list(const Call& call, home::BrowseItems list, OnItem each,
+                              std::string words) {
+  co_await call.check_parameters();
   list.options.counts = true;
-  const auto take = [call, rest = list, each, done, words](const home::ItemsPage& page) mutable {
-    for (std::size_t at = 0; at < page.items.size() && rest.limit != 0; ++at, --rest.limit) {
-      each(page.items[at]);
-    }
-    rest.cursor = page.next;
-    if (rest.limit == 0 || page.next.empty()) {
-      done(page.total);
-    } else {
-      read_list(call, rest, each, done, words);
-    }
-  };
-  list.limit = std::clamp<std::uint32_t>(list.limit, 1, limits::page_items_max);
-  if (words.empty()) {
-    call->ask(list, take);
-  } else {
-    call->ask(home::SearchItems{words, list.cursor, list.limit, list.parent, list.options}, take);
-  }
+  co_return co_await call.library().for_each(std::move(list), std::move(each), std::move(words));
 }
 
-void find_items(const CallPtr& call, const Source& source, const Call::OnItem& each,
-                const OnTotal& done) {
-  call->exchange->on_client_gone([weak = std::weak_ptr(call)] {
-    if (const auto left = weak.lock()) {
-      left->has_client_gone = true;
-    }
-  });
-  auto& in = call->in;
-  const auto wanted = std::make_shared<home::Selection>(read_selection(*call, source.types));
+Task<std::uint32_t> find_items(Call& call, Source source, OnItem each) {
+  auto& in = call.in;
+  const auto wanted = std::make_shared<home::Selection>(read_selection(call, source.types));
   const bool shuffles = read_order(in, wanted->order);
   const bool is_drawn = shuffles || source.parent == home::view_id(home::View::mix);
   const home::ListOptions options{
@@ -182,74 +160,65 @@ void find_items(const CallPtr& call, const Source& source, const Call::OnItem& e
       .shuffles = shuffles,
       .selection = wanted};
   const auto limit = std::min(in.count("limit", answer_items_max), answer_items_max);
-  const home::BrowseItems list{source.parent, "", limit, options};
+  home::BrowseItems list{source.parent, "", limit, options};
   const std::string words(http::trimmed(in.text("searchTerm")));
-  with_item_filter(call, [call, wanted, list, each, done, words](const ItemFilter& filter) {
-    if (filter.excludes_all) {
-      wanted->types.clear();
+  const auto filter = co_await read_item_filter(call);
+  if (filter.excludes_all) {
+    wanted->types.clear();
+  }
+  if (filter.tests.empty()) {
+    co_return co_await read_list(call, std::move(list), std::move(each), words);
+  }
+  // The page and the total count only what passes, so the whole list is read.
+  list.limit = UINT32_MAX;
+  const auto start = std::exchange(list.options.offset, 0);
+  std::uint32_t passed = 0;
+  const auto take = [&](const home::Item& item) {
+    if (filter.passes(item) && ++passed > start && passed - start <= limit) {
+      each(item);
     }
-    if (filter.tests.empty()) {
-      read_list(call, list, each, done, words);
-      return;
-    }
-    // The page and the total count only what passes, so the whole list is read.
-    auto whole = list;
-    whole.limit = UINT32_MAX;
-    const std::size_t start = std::exchange(whole.options.offset, 0);
-    const auto passed = std::make_shared<std::size_t>(0);
-    const auto take = [filter, each, passed, start,
-                       end = start + list.limit](const home::Item& item) {
-      if (filter.passes(item) && ++*passed > start && *passed <= end) {
-        each(item);
-      }
-    };
-    read_list(
-        call, whole, take, [passed, done](std::size_t /*total*/) { done(*passed); }, words);
-  });
-}
-
-void send_items(const CallPtr& call, const Source& source, Shape shape) {
-  // Each item becomes text at once, because a tree of 20,000 would take ten times the memory.
-  const auto text = std::make_shared<std::string>(shape == Shape::array ? "[" : R"({"Items":[)");
-  const auto add = [call, text, shape,
-                    parts = Parts::named(call->in.words("fields"))](const home::Item& item) {
-    auto json = item_dto(*call->app, item, parts);
-    if (shape == Shape::entries) {
-      json["PlaylistItemId"] = call->app->sealed(item.id);
-    } else if (shape == Shape::resumed) {  // From this row, a Roku plays the id and nothing else.
-      json["Id"] = call->app->sealed(media::version_to_resume(item));
-    }
-    text->append(text->back() == '[' ? "" : ",").append(dumped(json));
   };
-  find_items(call, source, add, [call, text, shape](std::size_t total) {
-    *text += shape == Shape::array ? "]"
-                                   : fmt::format(R"(],"TotalRecordCount":{},"StartIndex":{}}})",
-                                                 total, call->in.count("startIndex"));
-    call->send_text(std::move(*text));
-  });
+  co_await read_list(call, std::move(list), take, words);
+  co_return passed;
 }
 
-void survey(const CallPtr& call, const Library& library,
-            const std::function<void(std::size_t, const home::Item&)>& then) {
+Task<Answer> send_items(Call& call, Source source, Shape shape) {
+  // Each item becomes text at once, because a tree of 20,000 would take ten times the memory.
+  std::string text = shape == Shape::array ? "[" : R"({"Items":[)";
+  const auto parts = Parts::named(call.in.words("fields"));
+  const auto add = [&](const home::Item& item) {
+    auto json = item_dto(*call.app, item, parts);
+    if (shape == Shape::entries) {
+      json["PlaylistItemId"] = call.app->sealed(item.id);
+    } else if (shape == Shape::resumed) {  // From this row, a Roku plays the id and nothing else.
+      json["Id"] = call.app->sealed(media::version_to_resume(item));
+    }
+    text.append(text.back() == '[' ? "" : ",").append(dumped(json));
+  };
+  const auto total = co_await find_items(call, std::move(source), add);
+  text += shape == Shape::array ? "]"
+                                : fmt::format(R"(],"TotalRecordCount":{},"StartIndex":{}}})", total,
+                                              call.in.count("startIndex"));
+  co_return Answer(std::move(text));
+}
+
+Task<Survey> survey(const Call& call, const Library& library) {
   home::BrowseItems newest{home::view_id(library.view),
                            "",
                            1,
                            {.counts = true,
                             .selection = std::make_shared<home::Selection>(home::Selection{
                                 .types = all_types(), .order = {{SortField::added, true}}})}};
-  const auto find = [](const home::ItemsPage& page) {
-    const auto found = std::ranges::find_if(
-        page.items, [](const home::Item& item) { return !picture_of(item, "primary").is_zero(); });
-    return found == page.items.end() ? home::Item() : *found;
+  const auto has_picture = [](const home::Item& item) {
+    return !picture_of(item, "primary").is_zero();
   };
-  call->ask(newest, [call, newest, find, then](const home::ItemsPage& first) mutable {
-    if (const auto item = find(first); !item.id.is_zero() || first.total <= 1) {
-      then(first.total, item);
-      return;
-    }
+  auto page = co_await call.browse(newest);
+  if (page.total > 1 && std::ranges::none_of(page.items, has_picture)) {
     newest.limit = 100;  // Only albums and playlists may lack a picture.
-    call->ask(newest, [find, then](const home::ItemsPage& page) { then(page.total, find(page)); });
-  });
+    page = co_await call.browse(newest);
+  }
+  const auto found = std::ranges::find_if(page.items, has_picture);
+  co_return Survey{page.total, found == page.items.end() ? home::Item() : std::move(*found)};
 }
 
 }  // namespace hearth::jellyfin

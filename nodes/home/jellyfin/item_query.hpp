@@ -10,7 +10,7 @@ namespace hearth::jellyfin {
 inline constexpr std::uint32_t answer_items_max = 20'000;
 
 using Types = std::set<home::ItemType>;
-using OnTotal = std::function<void(std::size_t total)>;
+using OnItem = media::Library::OnItem;
 
 /// Where a route's items are.
 struct Source {
@@ -23,14 +23,13 @@ struct Source {
 [[nodiscard]] std::string_view name_of(home::ItemType type);
 [[nodiscard]] Types all_types();
 
-/// Calls `each` for `list.limit` items, which may take several pages, and then `done` with the
-/// length of the whole list. With `words`, it lists their matches. An error answers the call.
-void read_list(const CallPtr& call, home::BrowseItems list, const Call::OnItem& each,
-               const OnTotal& done, const std::string& words = {});
+/// Calls `each` for `list.limit` items, and gives the length of the whole list. With `words`, it
+/// lists their matches. It fails if a parameter was bad.
+Task<std::uint32_t> read_list(const Call& call, home::BrowseItems list, OnItem each,
+                              std::string words = {});
 
 /// The same for the items of `source` that pass the request's filters, in its order and its page.
-void find_items(const CallPtr& call, const Source& source, const Call::OnItem& each,
-                const OnTotal& done);
+Task<std::uint32_t> find_items(Call& call, Source source, OnItem each);
 
 enum class Shape : std::uint8_t {
   page,
@@ -40,10 +39,13 @@ enum class Shape : std::uint8_t {
 };
 
 /// Answers with what `find_items` finds.
-void send_items(const CallPtr& call, const Source& source, Shape shape = Shape::page);
+Task<Answer> send_items(Call& call, Source source, Shape shape = Shape::page);
 
-/// Finds the size of a library, and the newest item whose picture can stand for it, if any.
-void survey(const CallPtr& call, const Library& library,
-            const std::function<void(std::size_t total, const home::Item& pictured)>& then);
+struct Survey {
+  std::size_t total = 0;  ///< The size of a library.
+  home::Item pictured;    ///< The newest item whose picture can stand for it, if any.
+};
+
+Task<Survey> survey(const Call& call, const Library& library);
 
 }  // namespace hearth::jellyfin

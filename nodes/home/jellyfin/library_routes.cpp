@@ -4,7 +4,6 @@
 #include "actors/library/names/named_ids.hpp"
 #include "actors/library/names/text_folding.hpp"
 #include "messages/base/text.hpp"
-#include "messages/home/library_question.hpp"
 #include "nodes/home/jellyfin/item_dto.hpp"
 #include "nodes/home/jellyfin/item_query.hpp"
 #include "nodes/home/jellyfin/routes.hpp"
@@ -81,89 +80,83 @@ Source source_below(Parameters& in, const home::Item& parent) {
   }
 }
 
-/// Lists the libraries from `next` on that have anything for this app.
-void send_libraries(const CallPtr& call, std::size_t next = 0, const Json& found = Json::array()) {
-  if (next == libraries.size()) {
-    call->send(page_dto(found));
-    return;
-  }
-  const auto add = [call, next, all = found](std::size_t total, const home::Item& item) mutable {
-    if (total != 0) {
-      all.push_back(library_dto(*call->app, libraries.at(next), total, item));
+/// Lists the libraries that have anything for this app.
+Task<Answer> send_libraries(Call& call) {
+  auto found = Json::array();
+  for (const auto& library : libraries) {
+    if (const auto seen = co_await survey(call, library); seen.total != 0) {
+      found.push_back(library_dto(*call.app, library, seen.total, seen.pictured));
     }
-    send_libraries(call, next + 1, all);
-  };
-  survey(call, libraries.at(next), add);
+  }
+  co_return json_answer(page_dto(found));
 }
 
-void query_items(const CallPtr& call, Shape shape) {
-  auto parent = call->id("parentId");
+Task<Answer> query_items(Call& call, Shape shape) {
+  auto parent = call.id("parentId");
   if (home::film_genre_ids.number_in(parent)) {
-    call->in.set("genreIds", call->app->sealed(std::exchange(parent, {})));
+    call.in.set("genreIds", call.app->sealed(std::exchange(parent, {})));
   }
   if (const auto* library = library_with(parent); library != nullptr || parent.is_zero()) {
-    send_items(call, source_in(call->in, library), shape);
-  } else {
-    call->show(parent, [call, shape](const home::Item& item) {
-      const bool has_entries = shape == Shape::page && type_of(item) == "Playlist";
-      send_items(call, source_below(call->in, item), has_entries ? Shape::entries : shape);
-    });
+    co_return co_await send_items(call, source_in(call.in, library), shape);
   }
+  const auto item = co_await call.show(parent);
+  if (shape == Shape::page && type_of(item) == "Playlist") {
+    shape = Shape::entries;
+  }
+  co_return co_await send_items(call, source_below(call.in, item), shape);
 }
 
-void list_items(const CallPtr& call) {
-  if (call->id("parentId").is_zero() && call->in.text("ids").empty() && !is_recursive(call->in)) {
-    send_libraries(call);
-  } else {
-    query_items(call, Shape::page);
+Task<Answer> list_items(Call& call) {
+  if (call.id("parentId").is_zero() && call.in.text("ids").empty() && !is_recursive(call.in)) {
+    return send_libraries(call);
   }
+  return query_items(call, Shape::page);
 }
 
-void list_latest(const CallPtr& call) {
-  auto& in = call->in;
+Task<Answer> list_latest(Call& call) {
+  auto& in = call.in;
   in.set("sortBy", "DateCreated");
   in.set("sortOrder", "Descending");
   in.set("limit", std::to_string(in.count("limit", 20)));
   if (in.words("includeItemTypes") == Words{"audio"} && in.flag("groupItems") != false) {
     in.set("includeItemTypes", "MusicAlbum");
   }
-  query_items(call, Shape::array);
+  return query_items(call, Shape::array);
 }
 
-void list_resumable(const CallPtr& call) {
-  call->in.set("isResumable", "true");
-  call->in.set("recursive", "true");
-  query_items(call, Shape::resumed);
+Task<Answer> list_resumable(Call& call) {
+  call.in.set("isResumable", "true");
+  call.in.set("recursive", "true");
+  return query_items(call, Shape::resumed);
 }
 
 /// Answers with a page of this one item, or with an empty one for zero.
-void send_only(const CallPtr& call, const ItemId& id) {
-  call->in.set("ids", id.is_zero() ? "" : call->app->sealed(id));
-  send_items(call, {{}, id.is_zero() ? Types() : all_types()});
+Task<Answer> send_only(Call& call, const ItemId& id) {
+  call.in.set("ids", id.is_zero() ? "" : call.app->sealed(id));
+  return send_items(call, {{}, id.is_zero() ? Types() : all_types()});
 }
 
-void list_next_up(const CallPtr& call) {
-  const auto series = call->id(call->in.text("seriesId").empty() ? "parentId" : "seriesId");
-  call->in.set("sortBy", "");  // Roku asks for "DatePlayed", and means that of the series.
-  if (call->in.flag("enableResumable") == false) {
-    call->in.set("isResumable", "false");
+Task<Answer> list_next_up(Call& call) {
+  const auto series = call.id(call.in.text("seriesId").empty() ? "parentId" : "seriesId");
+  call.in.set("sortBy", "");  // Roku asks for "DatePlayed", and means that of the series.
+  if (call.in.flag("enableResumable") == false) {
+    call.in.set("isResumable", "false");
   }
   if (series.is_zero() || series == view_id(View::series)) {
-    send_items(call, {view_id(View::next_up), {ItemType::episode}});
-  } else {
-    call->show(series, [call](const home::Item& item) {
-      send_only(call, item.context.film.progress.up_next);
-    });
+    const Source next_up{view_id(View::next_up), {ItemType::episode}};
+    co_return co_await send_items(call, next_up);
   }
+  const auto item = co_await call.show(series);
+  co_return co_await send_only(call, item.context.film.progress.up_next);
 }
 
 /// Lists what lies below `{id}`, or below the season that the request names.
 Handler list_below(const char* types) {
-  return [types](const CallPtr& call) {
-    auto& in = call->in;
+  return [types](Call& call) {
+    auto& in = call.in;
     in.set("parentId", in.text(in.text("seasonId").empty() ? "id" : "seasonId"));
     in.set("includeItemTypes", types);
-    query_items(call, Shape::page);
+    return query_items(call, Shape::page);
   };
 }
 
@@ -177,35 +170,35 @@ const Library* parent_library(Call& call) {
 }
 
 Handler list_view(View view, ItemType type, Shape shape = Shape::page) {
-  return [view, type, shape](const CallPtr& call) {
-    call->in.set("includeItemTypes", "");
-    const auto* library = parent_library(*call);
+  return [view, type, shape](Call& call) {
+    call.in.set("includeItemTypes", "");
+    const auto* library = parent_library(call);
     const bool is_elsewhere = library != nullptr && library->view != View::albums;
     // Among all artists, the library finds the favourites without reading the others.
-    send_items(call,
-               {view == View::artists ? ItemId{} : view_id(view),
-                is_elsewhere ? Types() : Types{type}, call->id("id")},
-               shape);
+    return send_items(call,
+                      {view == View::artists ? ItemId{} : view_id(view),
+                       is_elsewhere ? Types() : Types{type}, call.id("id")},
+                      shape);
   };
 }
 
 /// Parts that cannot be joined follow each other.
-void list_further_parts(const CallPtr& call) {
-  call->show(call->id("id"), [call](const home::Item& item) {
-    send_only(call, type_of(item) == "Movie" ? item.context.film.next : ItemId{});
-  });
+Task<Answer> list_further_parts(Call& call) {
+  const auto item = co_await call.show(call.id("id"));
+  const auto next = type_of(item) == "Movie" ? item.context.film.next : ItemId{};
+  co_return co_await send_only(call, next);
 }
 
 /// The name of an actor or a genre is found in the first video or series that has them.
-void send_named(const CallPtr& call, const ItemId& id) {
+Task<Answer> send_named(Call& call, const ItemId& id) {
   const bool is_person = home::person_ids.number_in(id).has_value();
-  const auto name = std::make_shared<std::string>();
-  const auto look = [name, id](const home::Item& item) {
+  std::string name;
+  const auto look = [&](const home::Item& item) {
     for (const auto& each : people_of(item)) {
-      *name = home::person_id(each.name) == id ? each.name : *name;
+      name = home::person_id(each.name) == id ? each.name : name;
     }
     for (const auto each : home::genres_in(item.details.genre)) {
-      *name = home::film_genre_id(each) == id ? std::string(each) : *name;
+      name = home::film_genre_id(each) == id ? std::string(each) : name;
     }
   };
   const auto wanted = std::make_shared<home::Selection>(home::Selection{
@@ -213,43 +206,33 @@ void send_named(const CallPtr& call, const ItemId& id) {
   (is_person ? wanted->people : wanted->genres).insert(id);
   // Episodes inherit their series' genres and do not name them, so containers come first.
   wanted->order = {{home::SortField::kind}};
-  read_list(call, {{}, "", 1, {.selection = wanted}}, look, [call, name, id, is_person](auto) {
-    if (name->empty()) {
-      call->fail({ErrorCode::item_unknown, ""});
-    } else {
-      call->send(named_dto(*call->app, id, *name, is_person ? "Person" : "Genre"));
-    }
-  });
+  co_await read_list(call, {{}, "", 1, {.selection = wanted}}, look);
+  if (name.empty()) {
+    co_return Error{ErrorCode::item_unknown, ""};
+  }
+  co_return json_answer(named_dto(*call.app, id, name, is_person ? "Person" : "Genre"));
 }
 
-void send_item(const CallPtr& call) {
-  const auto id = call->id("id");
+Task<Answer> send_item(Call& call) {
+  const auto id = call.id("id");
   if (const auto* library = library_with(id)) {
-    survey(call, *library, [call, library](std::size_t total, const home::Item& item) {
-      call->send(library_dto(*call->app, *library, total, item));
-    });
-    return;
+    const auto seen = co_await survey(call, *library);
+    co_return json_answer(library_dto(*call.app, *library, seen.total, seen.pictured));
   }
   if (const auto year = home::year_ids.number_in(id)) {
-    call->send(named_dto(*call->app, id, std::to_string(*year), "Year"));
-    return;
+    co_return json_answer(named_dto(*call.app, id, std::to_string(*year), "Year"));
   }
   if (is_only_named(id)) {
-    send_named(call, id);
-    return;
+    co_return co_await send_named(call, id);
   }
-  call->show(id, [call](const home::Item& item) {
-    auto json = item_dto(*call->app, item);
-    if (type_of(item) != "Movie" && type_of(item) != "Series") {
-      call->send(json);
-      return;
-    }
-    call->ask(home::BrowseItems{view_id(View::extras), "", 1, {.counts = true, .subject = item.id}},
-              [call, json](const home::ItemsPage& extras) mutable {
-                json["SpecialFeatureCount"] = extras.total;
-                call->send(json);
-              });
-  });
+  const auto item = co_await call.show(id);
+  auto json = item_dto(*call.app, item);
+  if (type_of(item) == "Movie" || type_of(item) == "Series") {
+    const auto extras =
+        co_await call.browse({view_id(View::extras), "", 1, {.counts = true, .subject = item.id}});
+    json["SpecialFeatureCount"] = extras.total;
+  }
+  co_return json_answer(json);
 }
 
 /// The view that knows the genres of the library or the types that the request names.
@@ -271,31 +254,29 @@ struct Facets {
   std::vector<std::int64_t> years;
 };
 
-void with_facets(const CallPtr& call, const std::function<void(const Facets&)>& then) {
-  const auto view = view_of_genres(*call);
-  const auto take = [call, then](const home::ItemsPage& page) {
-    Facets facets;
-    for (const auto& item : page.items) {
-      const auto& film = item.context.film;
-      if (item.collection == home::Collection::genre) {
-        facets.genres.push_back(item.title);
-      }
-      for (const auto& genre : film.genres) {
-        facets.genres.push_back(genre.name);
-      }
-      std::ranges::transform(film.age_ratings, std::back_inserter(facets.age_ratings),
-                             &home::FilmFacet::name);
-      for (const auto& year : film.years) {
-        facets.years.push_back(std::stoll(year.name));
-      }
-    }
-    then(facets);
-  };
-  if (view == View::genres) {
-    call->ask(home::BrowseItems{view_id(view), "", limits::page_items_max}, take);
+Task<Facets> find_facets(Call& call) {
+  home::ItemsPage page;
+  if (const auto view = view_of_genres(call); view == View::genres) {
+    page = co_await call.browse({view_id(view), "", limits::page_items_max});
   } else {
-    call->ask(home::ShowItem{view_id(view)}, take);
+    page.items.push_back(co_await call.show(view_id(view), /*follows_heirs=*/false));
   }
+  Facets facets;
+  for (const auto& item : page.items) {
+    const auto& film = item.context.film;
+    if (item.collection == home::Collection::genre) {
+      facets.genres.push_back(item.title);
+    }
+    for (const auto& genre : film.genres) {
+      facets.genres.push_back(genre.name);
+    }
+    std::ranges::transform(film.age_ratings, std::back_inserter(facets.age_ratings),
+                           &home::FilmFacet::name);
+    for (const auto& year : film.years) {
+      facets.years.push_back(std::stoll(year.name));
+    }
+  }
+  co_return facets;
 }
 
 /// A genre of films is no item, so it has only a name, and is nobody's favourite.
@@ -308,103 +289,96 @@ bool is_wanted_genre(Parameters& in, const std::string& genre) {
          in.flag("isFavorite") != true;
 }
 
-void list_genres(const CallPtr& call) {
-  parent_library(*call);
-  if (view_of_genres(*call) == View::genres) {
-    list_view(View::genres, ItemType::genre)(call);
-    return;
+Task<Answer> list_genres(Call& call) {
+  parent_library(call);
+  if (view_of_genres(call) == View::genres) {
+    co_return co_await list_view(View::genres, ItemType::genre)(call);
   }
-  with_facets(call, [call](const Facets& facets) {
-    auto names = facets.genres;
-    std::erase_if(names, [&call](const auto& name) { return !is_wanted_genre(call->in, name); });
-    const std::size_t start = call->in.count("startIndex");
-    const auto end = std::min(names.size(), start + call->in.count("limit", answer_items_max));
-    auto items = Json::array();
-    for (auto at = start; at < end; ++at) {
-      items.push_back(named_dto(*call->app, home::film_genre_id(names[at]), names[at], "Genre"));
-    }
-    call->send({{"Items", items}, {"TotalRecordCount", names.size()}, {"StartIndex", start}});
-  });
+  const auto facets = co_await find_facets(call);
+  auto names = facets.genres;
+  std::erase_if(names, [&call](const auto& name) { return !is_wanted_genre(call.in, name); });
+  const std::size_t start = call.in.count("startIndex");
+  const auto end = std::min(names.size(), start + call.in.count("limit", answer_items_max));
+  auto items = Json::array();
+  for (auto at = start; at < end; ++at) {
+    items.push_back(named_dto(*call.app, home::film_genre_id(names[at]), names[at], "Genre"));
+  }
+  co_return json_answer(
+      {{"Items", items}, {"TotalRecordCount", names.size()}, {"StartIndex", start}});
 }
 
-void list_years(const CallPtr& call) {
-  parent_library(*call);
-  const auto years = std::make_shared<std::set<std::uint32_t>>();
-  const auto view = view_of_genres(*call);
+Task<Answer> list_years(Call& call) {
+  parent_library(call);
+  const auto view = view_of_genres(call);
   for (const auto* name : {"includeItemTypes", "startIndex", "limit"}) {
-    call->in.set(name, "");
+    call.in.set(name, "");
   }
-  const auto send = [call, years](std::size_t /*total*/) {
-    years->erase(0);
-    auto items = Json::array();
-    for (const auto year : *years) {
-      items.push_back(
-          named_dto(*call->app, home::year_ids.with(year), std::to_string(year), "Year"));
-    }
-    call->send(page_dto(items));
-  };
-  const auto note = [years](const home::Item& item) { years->insert(item.details.year); };
-  find_items(call, {view_id(view == View::genres ? View::albums : view), all_types()}, note, send);
+  const Source source{view_id(view == View::genres ? View::albums : view), all_types()};
+  std::set<std::uint32_t> years;
+  co_await find_items(call, source,
+                      [&](const home::Item& item) { years.insert(item.details.year); });
+  years.erase(0);
+  auto items = Json::array();
+  for (const auto year : years) {
+    items.push_back(named_dto(*call.app, home::year_ids.with(year), std::to_string(year), "Year"));
+  }
+  co_return json_answer(page_dto(items));
 }
 
-void send_filter_names(const CallPtr& call) {
-  with_facets(call, [call](const Facets& facets) {
-    call->send({{"Genres", facets.genres},
-                {"Tags", Words()},
-                {"OfficialRatings", facets.age_ratings},
-                {"Years", facets.years}});
-  });
+Task<Answer> send_filter_names(Call& call) {
+  const auto facets = co_await find_facets(call);
+  co_return json_answer({{"Genres", facets.genres},
+                         {"Tags", Words()},
+                         {"OfficialRatings", facets.age_ratings},
+                         {"Years", facets.years}});
 }
 
-void send_filter_ids(const CallPtr& call) {
-  with_facets(call, [call](const Facets& facets) {
-    auto genres = Json::array();
-    for (const auto& name : facets.genres) {
-      const auto id = genre_id(name, view_of_genres(*call) == View::genres);
-      genres.push_back({{"Name", name}, {"Id", call->app->sealed(id)}});
-    }
-    call->send({{"Genres", genres}, {"Tags", Words()}});
-  });
+Task<Answer> send_filter_ids(Call& call) {
+  const auto facets = co_await find_facets(call);
+  auto genres = Json::array();
+  for (const auto& name : facets.genres) {
+    const auto id = genre_id(name, view_of_genres(call) == View::genres);
+    genres.push_back({{"Name", name}, {"Id", call.app->sealed(id)}});
+  }
+  co_return json_answer({{"Genres", genres}, {"Tags", Words()}});
 }
 
-void list_segments(const CallPtr& call) {
-  call->show(call->id("id"), [call](const home::Item& item) {
-    const auto wanted = call->in.words("includeSegmentTypes");
-    const auto skips = media::chapter_skips(item);
-    auto segments = Json::array();
-    for (std::size_t at = 0; at < skips.size(); ++at) {
-      const auto* type = skips[at].kind == media::SkipKind::intro ? "Intro" : "Outro";
-      if (skips[at].kind != media::SkipKind::none &&
-          (wanted.empty() || has_word(wanted, ascii_lower(type)))) {
-        segments.push_back({{"Id", fmt::format("{:.24}{:08x}", to_text(item.version), at)},
-                            {"ItemId", call->app->sealed(item.id)},
-                            {"Type", type},
-                            {"StartTicks", item.details.chapters[at].start_ms * ticks_per_ms},
-                            {"EndTicks", skips[at].to_ms * ticks_per_ms}});
-      }
+Task<Answer> list_segments(Call& call) {
+  const auto item = co_await call.show(call.id("id"));
+  const auto wanted = call.in.words("includeSegmentTypes");
+  const auto skips = media::chapter_skips(item);
+  auto segments = Json::array();
+  for (std::size_t at = 0; at < skips.size(); ++at) {
+    const auto* type = skips[at].kind == media::SkipKind::intro ? "Intro" : "Outro";
+    if (skips[at].kind != media::SkipKind::none &&
+        (wanted.empty() || has_word(wanted, ascii_lower(type)))) {
+      segments.push_back({{"Id", fmt::format("{:.24}{:08x}", to_text(item.version), at)},
+                          {"ItemId", call.app->sealed(item.id)},
+                          {"Type", type},
+                          {"StartTicks", item.details.chapters[at].start_ms * ticks_per_ms},
+                          {"EndTicks", skips[at].to_ms * ticks_per_ms}});
     }
-    call->send(page_dto(segments));
-  });
+  }
+  co_return json_answer(page_dto(segments));
 }
 
-void list_pictures(const CallPtr& call) {
-  call->show(call->id("id"), [call](const home::Item& item) {
-    auto pictures = Json::array();
-    for (const auto* type : {"Primary", "Backdrop"}) {
-      if (const auto picture = picture_of(item, ascii_lower(type)); !picture.is_zero()) {
-        pictures.push_back(
-            {{"ImageType", type}, {"ImageTag", picture_tag(item, picture)}, {"Size", 0}});
-      }
+Task<Answer> list_pictures(Call& call) {
+  const auto item = co_await call.show(call.id("id"));
+  auto pictures = Json::array();
+  for (const auto* type : {"Primary", "Backdrop"}) {
+    if (const auto picture = picture_of(item, ascii_lower(type)); !picture.is_zero()) {
+      pictures.push_back(
+          {{"ImageType", type}, {"ImageTag", picture_tag(item, picture)}, {"Size", 0}});
     }
-    call->send(pictures);
-  });
+  }
+  co_return json_answer(pictures);
 }
 
 }  // namespace
 
 Routes library_routes() {
   return {
-      {"GET UserViews", [](const CallPtr& call) { send_libraries(call); }},
+      {"GET UserViews", send_libraries},
       {"GET Items", list_items},
       {"GET Items/Latest", list_latest},
       {"GET Items/Filters", send_filter_names},

@@ -82,33 +82,26 @@ Json offer_version(Call& call, const DeviceProfile& profile, home::Item film,
   return source;
 }
 
-void send_playback_info(const CallPtr& call) {
-  auto read = read_profile(member_of(call->in.body(), "DeviceProfile"));
-  if (!read) {
-    call->fail(read.error());
-    return;
+Task<Answer> send_playback_info(Call& call) {
+  auto profile = co_await read_profile(member_of(call.in.body(), "DeviceProfile"));
+  if (const auto bitrate = call.in.count("MaxStreamingBitrate"); bitrate != 0) {
+    profile.bitrate_max_kbps = media::capped((bitrate + 999) / 1000, profile.bitrate_max_kbps);
   }
-  auto& stated = read.value();
-  if (const auto bitrate = call->in.count("MaxStreamingBitrate"); bitrate != 0) {
-    stated.bitrate_max_kbps = media::capped((bitrate + 999) / 1000, stated.bitrate_max_kbps);
+  profile.channels_max = call.in.count("MaxAudioChannels");
+  const auto named = call.id("MediaSourceId");
+  const auto id = named.is_zero() ? call.id("id") : named;
+  const auto item = co_await call.show(id);
+  if (!is_playable(item)) {
+    co_return Error{ErrorCode::value_invalid, "only songs and films are played"};
   }
-  stated.channels_max = call->in.count("MaxAudioChannels");
-  const auto named = call->id("MediaSourceId");
-  call->show(named.is_zero() ? call->id("id") : named, [call, named, profile = std::move(stated)](
-                                                           const home::Item& item) {
-    if (!is_playable(item)) {
-      call->fail({ErrorCode::value_invalid, "only songs and films are played"});
-      return;
-    }
-    auto versions = versions_of(item, named.is_zero() ? version_for(profile, item) : item.id);
-    versions.resize(named.is_zero() ? versions.size() : 1);
-    auto sources = Json::array();
-    for (const auto& file : versions) {
-      sources.push_back(offer_version(*call, profile, item, file));
-    }
-    call->send(
-        {{"MediaSources", sources}, {"PlaySessionId", to_text(seal::random_id<SessionId>())}});
-  });
+  auto versions = versions_of(item, named.is_zero() ? version_for(profile, item) : item.id);
+  versions.resize(named.is_zero() ? versions.size() : 1);
+  auto sources = Json::array();
+  for (const auto& file : versions) {
+    sources.push_back(offer_version(call, profile, item, file));
+  }
+  co_return json_answer(
+      {{"MediaSources", sources}, {"PlaySessionId", to_text(seal::random_id<SessionId>())}});
 }
 
 /// The exchange of a stream, which keeps the app's source alive.
@@ -119,29 +112,33 @@ http::ExchangePtr streaming(const Call& call) {
       });
 }
 
-void serve(const Call& call, const ItemId& file, const home::Rendition& rendition,
-           http::Fields fields = {}) {
-  if (call.refuses_parameters()) {
-    return;
-  }
+Task<Answer> send_bytes(const Call& call, const ItemId& file, const home::Rendition& rendition,
+                        http::Fields fields = {}) {
+  co_await call.check_parameters();
   media::Fetch fetch{call.server.home, file, home::StreamPart::media, {}};
   fetch.rendition = rendition;
   media::serve_media(call.server.loop, call.app->source, std::move(fetch), streaming(call),
                      {.fields = std::move(fields),
                       .item = file == call.item.id ? std::optional(call.item) : std::nullopt});
+  co_return Answer();
 }
 
-void send_item_picture(const CallPtr& call) {
-  const auto picture = picture_of(call->item, call->in.text("type"));
-  if (picture.is_zero() || call->in.count("index") != 0) {
-    call->fail({ErrorCode::not_found, "the item has no such picture"});
-    return;
+Task<Answer> send_picture(Call& call) {
+  if (const auto* library = library_with(call.item.id);
+      library != nullptr && call.in.text("type") == "primary") {
+    auto seen = co_await survey(call, *library);
+    call.item = std::move(seen.pictured);
+    call.in.set("type", tile_type(call.item));
   }
-  const auto largest = [&in = call->in](const std::string& side) -> std::uint64_t {
+  const auto picture = picture_of(call.item, call.in.text("type"));
+  if (picture.is_zero() || call.in.count("index") != 0) {
+    co_return Error{ErrorCode::not_found, "the item has no such picture"};
+  }
+  const auto largest = [&in = call.in](const std::string& side) -> std::uint64_t {
     return std::max({in.count(side), in.count("max" + side), in.count("fill" + side)});
   };
   // Every app asks for sizes of its own. A few square bounds keep the cache of thumbnails useful.
-  const bool is_poster = picture == call->item.context.film.poster;
+  const bool is_poster = picture == call.item.context.film.poster;
   const auto wanted = is_poster ? std::max(largest("Width") * 3 / 2, largest("Height"))
                                 : std::max(largest("Width"), largest("Height") * 16 / 9);
   std::uint32_t side = 1920;
@@ -150,40 +147,27 @@ void send_item_picture(const CallPtr& call) {
   }
   http::Fields fields;
   fields.add("cache-control", "private, max-age=3600");
-  serve(*call, picture, {RenditionFormat::jpeg, side, side}, std::move(fields));
-}
-
-void send_picture(const CallPtr& call) {
-  const auto* library = library_with(call->item.id);
-  if (library == nullptr || call->in.text("type") != "primary") {
-    send_item_picture(call);
-    return;
-  }
-  survey(call, *library, [call](std::size_t /*total*/, const home::Item& pictured) {
-    call->item = pictured;
-    call->in.set("type", tile_type(pictured));
-    send_item_picture(call);
-  });
+  co_return co_await send_bytes(call, picture, {RenditionFormat::jpeg, side, side},
+                                std::move(fields));
 }
 
 /// Apps also download from the routes from which they play a file as it is.
-void send_original(const CallPtr& call) {
-  serve(*call, call->item.id, media::download_of(call->item).rendition);
+Task<Answer> send_original(Call& call) {
+  return send_bytes(call, call.item.id, media::download_of(call.item).rendition);
 }
 
-void send_download(const CallPtr& call) {
-  const auto download = media::download_of(call->item);
+Task<Answer> send_download(Call& call) {
+  const auto download = media::download_of(call.item);
   http::Fields fields;
   fields.add("content-disposition", media::attachment_field(download.file_name));
-  serve(*call, call->item.id, download.rendition, std::move(fields));
+  return send_bytes(call, call.item.id, download.rendition, std::move(fields));
 }
 
 /// `container` lists what the app plays, as in "mp3,flac,m4a|aac".
-void send_song(const CallPtr& call) {
-  auto& in = call->in;
-  if (in.flag("static") == true || call->item.kind != home::ItemKind::audio) {
-    send_original(call);
-    return;
+Task<Answer> send_song(Call& call) {
+  auto& in = call.in;
+  if (in.flag("static") == true || call.item.kind != home::ItemKind::audio) {
+    return send_original(call);
   }
   DeviceProfile profile{.bitrate_max_kbps =
                             in.count("maxStreamingBitrate", in.count("audioBitRate")) / 1000};
@@ -192,13 +176,13 @@ void send_song(const CallPtr& call) {
       profile.files.push_back({"audio", {names.front()}, {}, {names.begin() + 1, names.end()}});
     }
   }
-  serve(*call, call->item.id, plan_for(profile, call->item, {}).rendition);
+  return send_bytes(call, call.item.id, plan_for(profile, call.item, {}).rendition);
 }
 
 /// JellyCon ignores `TranscodingUrl`, and puts its limits into a URL of its own.
-void send_master_playlist(const CallPtr& call) {
-  auto& in = call->in;
-  const auto& film = call->item;
+Task<Answer> send_master_playlist(Call& call) {
+  auto& in = call.in;
+  const auto& film = call.item;
   auto choices = read_choices(in, film);
   choices.handling_min = std::max(choices.handling_min, media::Handling::remux);
   const auto limit = [&in](const char* name, std::uint32_t least) {
@@ -214,78 +198,72 @@ void send_master_playlist(const CallPtr& call) {
   if (film.kind != home::ItemKind::video) {
     in.reject("only a film has this playlist");
   }
-  if (!call->refuses_parameters()) {
-    const auto rendition = media::plan_playback(film, player, choices).rendition;
-    call->exchange->respond(media::hls_response(fmt::format(
-        "#EXTM3U\n#EXT-X-STREAM-INF:{}\n{}\n", media::variant_attributes(film, rendition),
-        stream_url(*call->app, film, rendition))));
-  }
+  co_await call.check_parameters();
+  const auto rendition = media::plan_playback(film, player, choices).rendition;
+  call.exchange->respond(media::hls_response(fmt::format("#EXTM3U\n#EXT-X-STREAM-INF:{}\n{}\n",
+                                                         media::variant_attributes(film, rendition),
+                                                         stream_url(*call.app, film, rendition))));
+  co_return Answer();
 }
 
 /// The URLs that this API makes itself name their renditions as Hearth's own API does.
-void send_rendition(const CallPtr& call) {
+Task<Answer> send_rendition(Call& call) {
   static const Words files{"index.m3u8", "segment.ts", "segment.m4s", "header.mp4", "stream"};
-  const auto file = call->in.text("file");
+  const auto file = call.in.text("file");
   if (!has_word(files, file)) {
-    call->fail({ErrorCode::not_found, "there is no such rendition"});
-    return;
+    co_return Error{ErrorCode::not_found, "there is no such rendition"};
   }
-  gateway::serve_media_request(call->server.loop, call->app->source,
-                               {{}, {call->server.home, call->item.id}, file}, streaming(*call));
+  gateway::serve_media_request(call.server.loop, call.app->source,
+                               {{}, {call.server.home, call.item.id}, file}, streaming(call));
+  co_return Answer();
 }
 
 /// Samsung's app takes subtitles as JSON.
-void send_track_events(const CallPtr& call, const home::Rendition& webvtt) {
-  media::Fetch fetch{call->server.home, call->item.id, home::StreamPart::media, {}};
+Task<Answer> send_track_events(Call& call, const home::Rendition& webvtt) {
+  media::Fetch fetch{call.server.home, call.item.id, home::StreamPart::media, {}};
   fetch.rendition = webvtt;
-  media::fetch_whole(call->app->source, fetch, [call](const Result<std::string>& text) {
-    if (!text) {
-      call->fail(text.error());
-      return;
-    }
-    auto events = Json::array();
-    for (const auto& cue : media::subtitle_cues(text.value())) {
-      events.push_back({{"Id", std::to_string(events.size() + 1)},
-                        {"Text", cue.text},
-                        {"StartPositionTicks", cue.from_ms * ticks_per_ms},
-                        {"EndPositionTicks", cue.to_ms * ticks_per_ms}});
-    }
-    call->send({{"TrackEvents", events}});
-  });
+  const auto text = co_await media::fetch_whole(call.app->source, fetch);
+  auto events = Json::array();
+  for (const auto& cue : media::subtitle_cues(text)) {
+    events.push_back({{"Id", std::to_string(events.size() + 1)},
+                      {"Text", cue.text},
+                      {"StartPositionTicks", cue.from_ms * ticks_per_ms},
+                      {"EndPositionTicks", cue.to_ms * ticks_per_ms}});
+  }
+  co_return json_answer({{"TrackEvents", events}});
 }
 
-void send_subtitles(const CallPtr& call) {
-  auto& in = call->in;
-  const auto track = track_at(call->item, TrackKind::subtitle, in.number("index"));
+Task<Answer> send_subtitles(Call& call) {
+  auto& in = call.in;
+  const auto track = track_at(call.item, TrackKind::subtitle, in.number("index"));
   const auto format = in.text("format");
   const bool is_srt = format == "srt" || format == "subrip";
   const bool is_json = format == "js" || format == "json";
-  if (!track || *track >= call->item.details.subtitles.size() ||
+  if (!track || *track >= call.item.details.subtitles.size() ||
       (!is_srt && !is_json && format != "vtt" && format != "webvtt")) {
-    call->fail({ErrorCode::not_found, "the film has no such subtitles as SRT, WebVTT or JSON"});
-    return;
+    co_return Error{ErrorCode::not_found, "the film has no such subtitles as SRT, WebVTT or JSON"};
   }
   const auto ticks = std::max<std::int64_t>(in.number("ticks").value_or(0), 0);
   const home::Rendition rendition{.format = is_srt ? RenditionFormat::srt : RenditionFormat::webvtt,
                                   .subtitle = *track,
                                   .start_ms = static_cast<std::uint64_t>(ticks) / ticks_per_ms};
   if (is_json) {
-    send_track_events(call, rendition);
-  } else {
-    serve(*call, call->item.id, rendition);
+    co_return co_await send_track_events(call, rendition);
   }
+  co_return co_await send_bytes(call, call.item.id, rendition);
 }
 
-/// A route for songs and films. The id of an album or a series must not open what is in it.
-Route for_file(std::string_view pattern, void (*send)(const CallPtr&)) {
-  const auto run = [send](const CallPtr& call) {
-    if (is_playable(call->item)) {
-      send(call);
-    } else {
-      call->fail({ErrorCode::item_unknown, ""});
-    }
-  };
-  return {pattern, run, Needs::item_id};
+/// The id of an album or a series must not open what is in it.
+Task<Answer> send_if_playable(Call& call, Task<Answer> (*send)(Call&)) {
+  if (!is_playable(call.item)) {
+    co_return Error{ErrorCode::item_unknown, ""};
+  }
+  co_return co_await send(call);
+}
+
+/// A route for songs and films.
+Route for_file(std::string_view pattern, Task<Answer> (*send)(Call&)) {
+  return {pattern, [send](Call& call) { return send_if_playable(call, send); }, Needs::item_id};
 }
 
 }  // namespace

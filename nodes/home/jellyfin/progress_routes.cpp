@@ -46,26 +46,6 @@ std::optional<home::PersonalCommand> change_for(Call& call, const home::Item& it
                          : call.app->plays.report(player_in(call), item, position, moment);
 }
 
-void record_report(const CallPtr& call, const home::Item& item, Report report) {
-  const auto command = change_for(*call, item, report);
-  if (!command) {
-    call->send_text("");
-    return;
-  }
-  const bool counts = std::holds_alternative<home::CountPlay>(*command);
-  const auto answer = [call, counts](const Result<home::ItemsPage>& saved) {
-    if (saved) {
-      call->send_text("");
-      return;
-    }
-    if (counts) {
-      call->app->plays.forget(player_in(*call));  // The next report tries again.
-    }
-    call->fail(saved.error());
-  };
-  call->app->source.record(call->server.home, {*command}, answer);
-}
-
 /// What the person has chosen in a report. A report names the tracks that play, whoever chose them.
 /// So a track counts as chosen if it has changed since the player's last report, or in the first
 /// report if neither the file nor the person's languages would lead to it.
@@ -104,43 +84,46 @@ media::PlaybackChoices tracks_chosen_in(Call& call, const home::Item& film) {
   return choices;
 }
 
-void take_item_report(const CallPtr& call, const home::Item& item, Report report) {
+Task<Answer> record_report(Call& call, Report report, const char* item_parameter) {
+  // Versions differ in length, so the one that plays decides what a position means.
+  const auto id = call.id(call.in.text("MediaSourceId").empty() ? item_parameter : "MediaSourceId");
+  if (id.is_zero()) {
+    call.in.reject("ItemId is missing");
+  }
+  const auto item = co_await call.show(id);
   // A player that stops may have closed its tracks already.
   const auto choices = item.kind == home::ItemKind::video && report != Report::stop
-                           ? tracks_chosen_in(*call, item)
+                           ? tracks_chosen_in(call, item)
                            : media::PlaybackChoices{};
-  if (!choices.sound && !choices.subtitle && !choices.wants_forced_only) {
-    record_report(call, item, report);
-  } else {
-    call->record(home::SetLanguages{media::languages_choosing(item, choices)},
-                 [call, item, report](const auto& /*page*/) { record_report(call, item, report); });
+  if (choices.sound || choices.subtitle || choices.wants_forced_only) {
+    co_await call.record(home::SetLanguages{media::languages_choosing(item, choices)});
   }
+  if (const auto command = change_for(call, item, report)) {
+    if (const auto saved = co_await call.library().record({*command}).result(); !saved) {
+      if (std::holds_alternative<home::CountPlay>(*command)) {
+        call.app->plays.forget(player_in(call));  // The next report tries again.
+      }
+      co_return saved.error();
+    }
+  }
+  co_return no_content();
 }
 
 /// `item_parameter` names the item: a member of the body, or in the older routes the path's id.
 Handler take_report(Report report, const char* item_parameter = "ItemId") {
-  return [report, item_parameter](const CallPtr& call) {
-    // Versions differ in length, so the one that plays decides what a position means.
-    const auto id =
-        call->id(call->in.text("MediaSourceId").empty() ? item_parameter : "MediaSourceId");
-    if (id.is_zero()) {
-      call->in.reject("ItemId is missing");
-    }
-    call->show(id,
-               [call, report](const home::Item& item) { take_item_report(call, item, report); });
-  };
+  return
+      [report, item_parameter](Call& call) { return record_report(call, report, item_parameter); };
 }
 
-void send_marks(const CallPtr& call) {
-  call->show(call->id("id"),
-             [call](const home::Item& item) { call->send(user_data_dto(*call->app, item)); });
+Task<Answer> send_marks(Call& call) {
+  const auto item = co_await call.show(call.id("id"));
+  co_return json_answer(user_data_dto(*call.app, item));
 }
 
 template <class Command>
-Handler mark() {
-  return [](const CallPtr& call) {
-    call->record(Command{call->id("id")}, [call](const auto& /*page*/) { send_marks(call); });
-  };
+Task<Answer> mark(Call& call) {
+  co_await call.record(Command{call.id("id")});
+  co_return co_await send_marks(call);
 }
 
 using Commands = std::vector<home::PersonalCommand>;
@@ -176,30 +159,23 @@ Commands commands_for_marks(Parameters& in, const home::Item& item) {
   return commands;
 }
 
-void record_marks(const CallPtr& call, const Commands& commands, std::int64_t made_at_ms) {
-  if (commands.empty()) {
-    send_marks(call);
-    return;
-  }
-  const auto go_on = [call, rest = Commands(commands.begin() + 1, commands.end()),
-                      made_at_ms](const auto& /*page*/) { record_marks(call, rest, made_at_ms); };
-  const bool is_progress = !std::holds_alternative<home::AddFavourite>(commands.front()) &&
-                           !std::holds_alternative<home::RemoveFavourite>(commands.front());
-  call->record(commands.front(), go_on, is_progress ? made_at_ms : 0);
-}
-
 /// What an app has watched offline. With its date, it gives way to what was watched since.
-void take_marks(const CallPtr& call) {
-  call->show(call->id("id"), [call](const home::Item& item) {
-    constexpr std::size_t up_to_seconds = 19;
-    const auto date = call->in.text("LastPlayedDate");
-    const auto made_at =
-        date.ends_with('Z') ? read_time(date.substr(0, up_to_seconds) + 'Z') : std::nullopt;
-    // An app that sends back the date which it was given says nothing by it.
-    const bool is_own = made_at && date != date_text(item.context.marks.played_at_ms);
-    record_marks(call, commands_for_marks(call->in, item),
-                 is_own ? made_at->time_since_epoch().count() : 0);
-  });
+Task<Answer> take_marks(Call& call) {
+  const auto item = co_await call.show(call.id("id"));
+  constexpr std::size_t up_to_seconds = 19;
+  const auto date = call.in.text("LastPlayedDate");
+  const auto made_at =
+      date.ends_with('Z') ? read_time(date.substr(0, up_to_seconds) + 'Z') : std::nullopt;
+  // An app that sends back the date which it was given says nothing by it.
+  const bool is_own = made_at && date != date_text(item.context.marks.played_at_ms);
+  const auto made_at_ms = is_own ? made_at->time_since_epoch().count() : 0;
+  const auto commands = commands_for_marks(call.in, item);
+  for (const auto& command : commands) {
+    const bool is_progress = !std::holds_alternative<home::AddFavourite>(command) &&
+                             !std::holds_alternative<home::RemoveFavourite>(command);
+    co_await call.record(command, is_progress ? made_at_ms : 0);
+  }
+  co_return co_await send_marks(call);
 }
 
 }  // namespace
@@ -214,10 +190,10 @@ Routes progress_routes() {
       {"DELETE PlayingItems/{id}", take_report(Report::stop, "id")},
       {"GET UserItems/{id}/UserData", send_marks},
       {"POST UserItems/{id}/UserData", take_marks},
-      {"POST UserPlayedItems/{id}", mark<home::SetWatched>()},
-      {"DELETE UserPlayedItems/{id}", mark<home::SetUnwatched>()},
-      {"POST UserFavoriteItems/{id}", mark<home::AddFavourite>()},
-      {"DELETE UserFavoriteItems/{id}", mark<home::RemoveFavourite>()},
+      {"POST UserPlayedItems/{id}", mark<home::SetWatched>},
+      {"DELETE UserPlayedItems/{id}", mark<home::SetUnwatched>},
+      {"POST UserFavoriteItems/{id}", mark<home::AddFavourite>},
+      {"DELETE UserFavoriteItems/{id}", mark<home::RemoveFavourite>},
   };
 }
 

@@ -11,7 +11,7 @@ enum class Needs : std::uint8_t {
   nothing,
 };
 
-using Handler = std::function<void(const CallPtr&)>;
+using Handler = std::function<Task<Answer>(Call&)>;
 
 struct Route {
   /// Such as "GET Videos/{id}/stream.{format}". A name in braces becomes a parameter, and takes the
@@ -30,7 +30,7 @@ using Routes = std::vector<Route>;
 [[nodiscard]] Routes playlist_routes();
 [[nodiscard]] Routes settings_routes();
 
-/// Describes the person of `call->app`, with their languages.
-void with_user(const CallPtr& call, const std::function<void(const Json&)>& then);
+/// Describes the person of `call.app`, with their languages.
+Task<Json> describe_user(const Call& call);
 
 }  // namespace hearth::jellyfin

@@ -3,6 +3,7 @@
 #include "messages/base/text.hpp"
 #include "nodes/common/http/problem.hpp"
 #include "nodes/common/http/public_site.hpp"
+#include "nodes/common/http/serve.hpp"
 #include "nodes/common/support/monitoring/logging.hpp"
 #include "nodes/home/api/amended_exchange.hpp"
 #include "nodes/home/jellyfin/item_dto.hpp"
@@ -14,7 +15,9 @@
 namespace hearth::jellyfin {
 namespace {
 
-using Apps = std::vector<std::shared_ptr<App>>;
+using CallPtr = std::shared_ptr<Call>;
+using AppPtr = std::shared_ptr<App>;
+using Apps = std::vector<AppPtr>;
 
 /// Both tables are caches, which start anew when they are full.
 constexpr std::size_t cached_max = 1024;
@@ -101,7 +104,32 @@ void allow_local_page(const http::Request& request, http::Response& response) {
   }
 }
 
-/// Service finds the route of a request, and checks what that route needs.
+/// Whether `app` was given this id. If so, its item becomes that of the call.
+Task<bool> open_item(Call& call, App& app, const ItemId& sealed_id) {
+  if (app.grant.is_lan_only && !call.exchange->request().is_lan) {
+    co_return false;
+  }
+  const auto id = app.opened(sealed_id);
+  auto item = co_await media::Library(app.source, call.server.home).show(id).result();
+  // A former id must not open its heir, for which it was never given.
+  if (item && item.value().id == id) {
+    call.item = std::move(item.value());
+    co_return true;
+  }
+  // Apps ask for the picture of every actor, which is no wrong guess.
+  if (is_only_named(id)) {
+    co_return Error{ErrorCode::item_unknown, ""};
+  }
+  co_return false;
+}
+
+Task<> run_route(const Route& route, CallPtr call) {
+  call->finish(co_await route.run(*call).result());
+  co_return {};
+}
+
+/// Service finds the route of a request, and checks what that route needs. Destroy it after the
+/// loop has stopped.
 class Service {
  public:
   Service(http::EventLoop& loop, media::MediaSource& library, const seal::Identity& home,
@@ -128,7 +156,7 @@ class Service {
     }
     for (const auto& [pattern, route] : route_table().at(words[1])) {
       if (std::ranges::equal(pattern, words, fits_segment)) {
-        run(route, call_for(exchange, pattern, words));
+        run(route, call_for(exchange, pattern, words)).detach();
         return true;
       }
     }
@@ -148,90 +176,65 @@ class Service {
     return call;
   }
 
-  void run(const Route& route, const CallPtr& call) {
-    if (route.needs == Needs::token) {
-      check_token(route, call);
-      return;
+  /// A client that leaves cancels only the route, so that each of its wrong guesses is counted.
+  Task<> run(const Route& route, CallPtr call) {
+    if (const auto admitted = co_await admit(route.needs, *call).result(); admitted) {
+      http::serve(call->exchange, run_route(route, call));
+    } else {
+      call->finish(admitted.error());
     }
-    if (route.needs == Needs::nothing) {
-      route.run(call);
-      return;
+    co_return {};
+  }
+
+  Task<> admit(Needs needs, Call& call) {
+    if (needs == Needs::nothing) {
+      co_return {};
     }
+    auto finding = needs == Needs::token ? app_of_token(call) : app_of_item(call);
+    call.app = co_await std::move(finding);
+    remember(call.exchange->request().peer, call.app);
+    call.exchange->mark_authenticated();
+    co_return call.check_parameters();
+  }
+
+  Task<AppPtr> app_of_token(Call& call) {
+    const auto& token = call.in.client("token");
+    if (token.empty()) {
+      co_return Error{ErrorCode::login_needed, ""};
+    }
+    co_return app_for(
+        co_await call.verify(home::question_for(home::GrantKind::app_password, token)));
+  }
+
+  /// Tries the keys of the apps at this address, the latest first, and then has the home try all.
+  Task<AppPtr> app_of_item(Call& call) {
+    // A 401 for a stale poster would sign the app out.
+    const Error unknown{ErrorCode::item_unknown, ""};
     // A version's id is a capability by itself, so the film's id beside it does not matter.
     const auto ids =
-        call->sealed_ids(call->in.text("mediaSourceId").empty() ? "id" : "mediaSourceId");
+        call.sealed_ids(call.in.text("mediaSourceId").empty() ? "id" : "mediaSourceId");
     if (ids.empty()) {
-      call->fail(call->in.error().value_or(Error{ErrorCode::item_unknown, ""}));
-      return;
+      co_return call.in.error().value_or(unknown);
     }
-    const auto recent = recent_.find(call->exchange->request().peer);
-    try_apps(route, call, ids.front(), recent == recent_.end() ? Apps() : recent->second);
-  }
-
-  void check_token(const Route& route, const CallPtr& call) {
-    const auto& token = call->in.client("token");
-    if (token.empty()) {
-      call->fail({ErrorCode::login_needed, ""});
-      return;
-    }
-    const auto go_on = [this, &route, call](const Result<gateway::Verified>& verified) {
-      if (verified) {
-        admit(route, call, app_for(verified.value()));
-      } else {
-        call->fail(verified.error());
+    const auto recent = recent_.find(call.exchange->request().peer);
+    for (auto apps = recent == recent_.end() ? Apps() : recent->second; !apps.empty();
+         apps.pop_back()) {
+      if (co_await open_item(call, *apps.back(), ids.front())) {
+        co_return apps.back();
       }
-    };
-    server_.check.ask(home::question_for(home::GrantKind::app_password, token),
-                      call->exchange->request(), go_on);
-  }
-
-  /// Tries the keys of `apps` from the last to the first, and then has the home try all keys.
-  void try_apps(const Route& route, const CallPtr& call, const ItemId& sealed_id, Apps apps) {
-    if (!apps.empty()) {
-      const auto app = apps.back();
-      apps.pop_back();
-      try_app(route, call, sealed_id, app,
-              [this, &route, call, sealed_id, apps] { try_apps(route, call, sealed_id, apps); });
-      return;
     }
-    // A 401 for a stale poster would sign the app out.
-    const auto refuse = [call] { call->fail({ErrorCode::item_unknown, ""}); };
-    const auto go_on = [this, &route, call, sealed_id,
-                        refuse](const Result<gateway::Verified>& verified) {
-      if (verified) {
-        try_app(route, call, sealed_id, app_for(verified.value()), refuse);
-      } else if (verified.error().code == ErrorCode::login_needed) {
-        refuse();
-      } else {
-        call->fail(verified.error());
-      }
-    };
-    server_.check.ask(home::VerifyItemId{sealed_id}, call->exchange->request(), go_on);
-  }
-
-  void try_app(const Route& route, const CallPtr& call, const ItemId& sealed_id,
-               const std::shared_ptr<App>& app, const std::function<void()>& otherwise) {
-    if (app->grant.is_lan_only && !call->exchange->request().is_lan) {
-      otherwise();
-      return;
+    const auto verified = co_await call.verify(home::VerifyItemId{ids.front()}).result();
+    if (!verified) {
+      co_return verified.error().code == ErrorCode::login_needed ? unknown : verified.error();
     }
-    const auto id = app->opened(sealed_id);
-    app->source.show(server_.home, id,
-                     [this, &route, call, app, id, otherwise](const Result<home::Item>& item) {
-                       // A former id must not open its heir, for which it was never given.
-                       if (item && item.value().id == id) {
-                         call->item = item.value();
-                         admit(route, call, app);
-                       } else if (is_only_named(id)) {
-                         // Apps ask for the picture of every actor, which is no wrong guess.
-                         call->fail({ErrorCode::item_unknown, ""});
-                       } else {
-                         otherwise();
-                       }
-                     });
+    const auto app = app_for(verified.value());
+    if (co_await open_item(call, *app, ids.front())) {
+      co_return app;
+    }
+    co_return unknown;
   }
 
-  std::shared_ptr<App> app_for(const gateway::Verified& verified) {
+  AppPtr app_for(const gateway::Verified& verified) {
     const auto& grant = verified.shown.grants.at(0);
     if (apps_.size() >= cached_max) {
       apps_.clear();
@@ -243,21 +246,16 @@ class Service {
     return app;
   }
 
-  void admit(const Route& route, const CallPtr& call, const std::shared_ptr<App>& app) {
+  void remember(const std::string& peer, const AppPtr& app) {
     if (recent_.size() >= cached_max) {
       recent_.clear();
     }
-    auto& apps = recent_[call->exchange->request().peer];
+    auto& apps = recent_[peer];
     std::erase_if(apps, [&app](const auto& each) { return each->grant.id == app->grant.id; });
     if (apps.size() == apps_per_address_max) {
       apps.erase(apps.begin());
     }
     apps.push_back(app);
-    call->app = app;
-    call->exchange->mark_authenticated();
-    if (!call->refuses_parameters()) {
-      route.run(call);
-    }
   }
 
   /// Only the addresses of signed-in apps are logged, so that scanners do not use up the lines.
@@ -275,7 +273,7 @@ class Service {
 
   Server server_;
   http::ServerObserver observer_;
-  std::map<home::GrantId, std::shared_ptr<App>> apps_;
+  std::map<home::GrantId, AppPtr> apps_;
   std::map<std::string, Apps> recent_;  ///< By address, the latest last.
   std::set<std::string> logged_;
 };

@@ -2,7 +2,7 @@
 
 #include "messages/base/language.hpp"
 #include "messages/base/text.hpp"
-#include "messages/home/library_question.hpp"
+#include "messages/home/personal_commands.hpp"
 #include "nodes/home/jellyfin/item_dto.hpp"
 #include "nodes/home/jellyfin/routes.hpp"
 #include "nodes/home/jellyfin/source_dto.hpp"
@@ -44,9 +44,9 @@ constexpr const char* display_preferences = R"({
 /// The members of the configuration that only the app itself acts on.
 constexpr std::array own_members{"EnableNextEpisodeAutoPlay", "LatestItemsExcludes"};
 
-void with_languages(const CallPtr& call, const std::function<void(const home::Languages&)>& then) {
-  call->ask(home::ShowItem{home::view_id(home::View::films)},
-            [then](const home::ItemsPage& page) { then(page.items.at(0).context.languages); });
+Task<home::Languages> find_languages(const Call& call) {
+  auto films = co_await call.show(home::view_id(home::View::films), /*follows_heirs=*/false);
+  co_return std::move(films.context.languages);
 }
 
 Json user_dto(const App& app, const home::Languages& languages) {
@@ -74,9 +74,10 @@ void take_language(const Json& given, std::string& language) {
 }
 
 /// Apps send the whole configuration. A member that has changed is either followed or refused.
-void save_configuration(const CallPtr& call, home::Languages languages) {
-  auto& in = call->in;
-  const auto before = user_dto(*call->app, languages)["Configuration"];
+Task<Answer> take_configuration(Call& call) {
+  auto languages = co_await find_languages(call);
+  auto& in = call.in;
+  const auto before = user_dto(*call.app, languages)["Configuration"];
   const auto had = languages;
   auto own = Json::object();
   for (const auto& [name, value] : before.items()) {
@@ -101,30 +102,20 @@ void save_configuration(const CallPtr& call, home::Languages languages) {
   } else if (!has_word({"", "default", "always"}, mode)) {
     in.reject("Hearth's modes for subtitles are Default, Always and OnlyForced");
   }
-  const auto keep = [call, own](const home::ItemsPage& /*page*/) {
-    if (const auto kept = call->keep("configuration", own); !kept) {
-      call->fail(kept.error());
-    } else {
-      call->send_text("");
-    }
-  };
+  co_await call.check_parameters();
   if (languages != had) {
-    call->record(home::SetLanguages{languages}, keep);
-  } else if (!call->refuses_parameters()) {
-    keep({});
+    co_await call.record(home::SetLanguages{languages});
   }
+  co_await call.keep("configuration", std::move(own));
+  co_return no_content();
 }
 
-void take_configuration(const CallPtr& call) {
-  with_languages(call, [call](const auto& languages) { save_configuration(call, languages); });
-}
-
-void send_user(const CallPtr& call) {
-  with_user(call, [call](const Json& user) { call->send(user); });
+Task<Answer> send_user(Call& call) {
+  co_return json_answer(co_await describe_user(call));
 }
 
 /// An app's menus of languages offer these. One that lacked the person's would unset it.
-void send_cultures(const CallPtr& call) {
+Task<Answer> send_cultures(Call& /*call*/) {
   auto cultures = Json::array();
   for (const auto& language : all_languages()) {
     cultures.push_back({{"Name", language.name},
@@ -133,7 +124,7 @@ void send_cultures(const CallPtr& call) {
                         {"ThreeLetterISOLanguageName", language.bibliographic},
                         {"ThreeLetterISOLanguageNames", Json::array({language.bibliographic})}});
   }
-  call->send(cultures);
+  co_return json_answer(cultures);
 }
 
 std::string display_key(const Parameters& in) {
@@ -155,22 +146,20 @@ Json display_dto(const Json& given) {
   return json;
 }
 
-void send_display(const CallPtr& call) {
-  call->send(display_dto(call->app->store.get(display_key(call->in))));
+Task<Answer> send_display(Call& call) {
+  co_return json_answer(display_dto(call.app->store.get(display_key(call.in))));
 }
 
-void save_display(const CallPtr& call) {
-  if (const auto kept = call->keep(display_key(call->in), display_dto(call->in.body())); !kept) {
-    call->fail(kept.error());
-  } else {
-    call->send_text("");
-  }
+Task<Answer> save_display(Call& call) {
+  co_await call.keep(display_key(call.in), display_dto(call.in.body()));
+  co_return no_content();
 }
 
 }  // namespace
 
-void with_user(const CallPtr& call, const std::function<void(const Json&)>& then) {
-  with_languages(call, [call, then](const auto& own) { then(user_dto(*call->app, own)); });
+Task<Json> describe_user(const Call& call) {
+  const auto languages = co_await find_languages(call);
+  co_return user_dto(*call.app, languages);
 }
 
 Routes settings_routes() {

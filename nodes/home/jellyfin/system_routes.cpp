@@ -25,8 +25,12 @@ constexpr const char* system_constants = R"({
 constexpr const char* no_themes = R"({"ThemeSongsResult": {"Items": [], "TotalRecordCount": 0,
   "StartIndex": 0, "OwnerId": "00000000000000000000000000000000"}})";
 
+Task<Answer> send_constant(const char* json) {
+  co_return Answer(json);
+}
+
 Handler always(const char* json) {
-  return [json](const CallPtr& call) { call->send_text(json); };
+  return [json](Call& /*call*/) { return send_constant(json); };
 }
 
 /// Anybody may ask, so it names neither the home nor its owner. Apps insist on the product's name.
@@ -40,54 +44,46 @@ Json public_info(const Call& call) {
           {"StartupWizardCompleted", true}};
 }
 
-void send_system_info(const CallPtr& call) {
-  auto info = public_info(*call);
+Task<Answer> send_public_info(Call& call) {
+  co_return json_answer(public_info(call));
+}
+
+Task<Answer> send_system_info(Call& call) {
+  auto info = public_info(call);
   info.update(input::json_or_null<Json>(system_constants));
-  call->send(info);
+  co_return json_answer(info);
 }
 
-void send_endpoint(const CallPtr& call) {
-  const auto& request = call->exchange->request();
-  call->send({{"IsLocal", false}, {"IsInNetwork", request.is_lan && !request.is_vpn}});
+Task<Answer> send_endpoint(Call& call) {
+  const auto& request = call.exchange->request();
+  co_return json_answer({{"IsLocal", false}, {"IsInNetwork", request.is_lan && !request.is_vpn}});
 }
 
-void ask_for_stranger(const CallPtr& call, std::optional<home::AccessCommand> question,
-                      const std::function<void(const Grants&)>& then) {
-  if (call->refuses_parameters()) {
-    return;
+Task<Grants> ask_for_stranger(const Call& call, std::optional<home::AccessCommand> question) {
+  co_await call.check_parameters();
+  auto verified = co_await call.verify(std::move(question));
+  co_return std::move(verified.shown.grants);
+}
+
+Task<Answer> sign_in(Call& call, std::optional<home::AccessCommand> question) {
+  const auto grants = co_await ask_for_stranger(call, std::move(question));
+  if (grants.empty()) {
+    co_return Error{ErrorCode::login_needed, ""};
   }
-  const auto go_on = [call, then](const Result<gateway::Verified>& verified) {
-    if (verified) {
-      then(verified.value().shown.grants);
-    } else {
-      call->fail(verified.error());
-    }
-  };
-  call->server.check.ask(std::move(question), call->exchange->request(), go_on);
+  call.exchange->mark_authenticated();
+  call.app = std::make_shared<App>(call.server, grants.front());
+  const auto user = co_await describe_user(call);
+  co_return json_answer({{"User", user},
+                         {"AccessToken", call.server.key.app_token(call.app->grant)},
+                         {"ServerId", call.server.id}});
 }
 
-void sign_in(const CallPtr& call, std::optional<home::AccessCommand> question) {
-  ask_for_stranger(call, std::move(question), [call](const Grants& grants) {
-    if (grants.empty()) {
-      call->fail({ErrorCode::login_needed, ""});
-      return;
-    }
-    call->exchange->mark_authenticated();
-    call->app = std::make_shared<App>(call->server, grants.front());
-    with_user(call, [call](const Json& user) {
-      call->send({{"User", user},
-                  {"AccessToken", call->server.key.app_token(call->app->grant)},
-                  {"ServerId", call->server.id}});
-    });
-  });
-}
-
-void sign_in_by_name(const CallPtr& call) {
+Task<Answer> sign_in_by_name(Call& call) {
   // A TV's keyboard likes to add a capital or a space.
   const auto typed = [&call](const char* name) {
-    return ascii_lower(http::trimmed(call->in.text(name).substr(0, limits::password_bytes_max)));
+    return ascii_lower(http::trimmed(call.in.text(name).substr(0, limits::password_bytes_max)));
   };
-  sign_in(call, home::VerifyPassword{typed("Username"), typed("Pw")});
+  return sign_in(call, home::VerifyPassword{typed("Username"), typed("Pw")});
 }
 
 /// Every answer repeats the code, so Quick Connect's secret is the code and the request's token.
@@ -97,73 +93,67 @@ std::optional<home::PollApproval> question_about_request(const Call& call) {
   return token ? std::optional(home::PollApproval{token->grant, token->secret}) : std::nullopt;
 }
 
-void send_request_state(Call& call, const std::string& secret, bool is_approved) {
-  call.send({{"Authenticated", is_approved},
-             {"Secret", secret},
-             {"Code", secret.substr(0, limits::pairing_code_size)},
-             {"DeviceId", call.in.client("deviceid")},
-             {"DeviceName", call.in.client("device")},
-             {"AppName", call.in.client("client")},
-             {"AppVersion", call.in.client("version")},
-             {"DateAdded", date_text(wall_now().time_since_epoch().count())}});
+Answer request_state(Call& call, const std::string& secret, bool is_approved) {
+  return json_answer({{"Authenticated", is_approved},
+                      {"Secret", secret},
+                      {"Code", secret.substr(0, limits::pairing_code_size)},
+                      {"DeviceId", call.in.client("deviceid")},
+                      {"DeviceName", call.in.client("device")},
+                      {"AppName", call.in.client("client")},
+                      {"AppVersion", call.in.client("version")},
+                      {"DateAdded", date_text(wall_now().time_since_epoch().count())}});
 }
 
-void request_code(const CallPtr& call) {
-  const auto& device = call->in.client("device");
+Task<Answer> request_code(Call& call) {
+  const auto& device = call.in.client("device");
   const home::RequestApproval question{.code = directory::draw_pairing_code(),
                                        .name = check_new_name(device) ? device : "TV",
                                        .is_for_app = true};
-  ask_for_stranger(call, question, [call, code = question.code](const Grants& grants) {
-    send_request_state(*call, code + home::token_of(grants.at(0)), false);
-  });
+  const auto grants = co_await ask_for_stranger(call, question);
+  co_return request_state(call, question.code + home::token_of(grants.at(0)), false);
 }
 
-void poll_code(const CallPtr& call) {
-  ask_for_stranger(call, question_about_request(*call), [call](const Grants& grants) {
-    send_request_state(*call, call->in.text("Secret"), !grants.empty());
-  });
+Task<Answer> poll_code(Call& call) {
+  const auto grants = co_await ask_for_stranger(call, question_about_request(call));
+  co_return request_state(call, call.in.text("Secret"), !grants.empty());
 }
 
-void sign_in_by_code(const CallPtr& call) {
-  const auto poll = question_about_request(*call);
-  sign_in(call, poll ? std::optional(home::CollectApproval{poll->request, poll->secret, true})
-                     : std::nullopt);
+Task<Answer> sign_in_by_code(Call& call) {
+  const auto poll = question_about_request(call);
+  return sign_in(call, poll
+                           ? std::optional(home::CollectApproval{poll->request, poll->secret, true})
+                           : std::nullopt);
 }
 
-void sign_out(const CallPtr& call) {
+Task<Answer> sign_out(Call& call) {
   const home::AccessQuestion question{
-      home::RevokeGrant{GrantKind::app_password, call->app->grant.id}};
-  call->app->source.manage(call->server.home, question,
-                           [call](const Result<home::AccessShown>& revoked) {
-                             if (revoked) {
-                               call->send_text("");
-                             } else {
-                               call->fail(revoked.error());
-                             }
-                           });
+      home::RevokeGrant{GrantKind::app_password, call.app->grant.id}};
+  co_await call.library().manage(question);
+  co_return no_content();
 }
 
 /// Writes a piece at a time, so that a client that does not read holds little memory.
-void write_zeros(const CallPtr& call, std::size_t bytes) {
+void write_zeros(const http::ExchangePtr& exchange, std::size_t bytes) {
   const auto piece = std::min<std::size_t>(bytes, 65'536);
   if (piece != 0) {
-    call->exchange->write(Bytes(piece), [call, rest = bytes - piece] { write_zeros(call, rest); });
+    exchange->write(Bytes(piece),
+                    [exchange, rest = bytes - piece] { write_zeros(exchange, rest); });
   }
 }
 
 /// Swiftfin times this download before it plays, and fails without it.
-void send_bitrate_test(const CallPtr& call) {
-  const auto bytes = call->in.count("size", 102'400);
+Task<Answer> send_bitrate_test(Call& call) {
+  const auto bytes = call.in.count("size", 102'400);
   if (bytes == 0 || bytes > 100'000'000) {
-    call->in.reject("size must be from 1 to 100,000,000");
+    call.in.reject("size must be from 1 to 100,000,000");
   }
-  if (!call->refuses_parameters()) {
-    http::Response head;
-    head.fields.add("content-type", "application/octet-stream");
-    head.fields.add("cache-control", "no-store");
-    call->exchange->begin(std::move(head), bytes);
-    write_zeros(call, call->exchange->request().method == "HEAD" ? 0 : bytes);
-  }
+  co_await call.check_parameters();
+  http::Response head;
+  head.fields.add("content-type", "application/octet-stream");
+  head.fields.add("cache-control", "no-store");
+  call.exchange->begin(std::move(head), bytes);
+  write_zeros(call.exchange, call.exchange->request().method == "HEAD" ? 0 : bytes);
+  co_return Answer();
 }
 
 }  // namespace
@@ -171,8 +161,7 @@ void send_bitrate_test(const CallPtr& call) {
 Routes system_routes() {
   const auto no_items = always(R"({"Items":[],"TotalRecordCount":0,"StartIndex":0})");
   return {
-      {"GET System/Info/Public", [](const CallPtr& call) { call->send(public_info(*call)); },
-       Needs::nothing},
+      {"GET System/Info/Public", send_public_info, Needs::nothing},
       {"GET System/Ping", always(R"("Jellyfin Server")"), Needs::nothing},
       {"POST System/Ping", always(R"("Jellyfin Server")"), Needs::nothing},
       {"GET Branding/Configuration", always(R"({"SplashscreenEnabled":false})"), Needs::nothing},
