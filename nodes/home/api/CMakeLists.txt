@@ -16,7 +16,7 @@ hearth_layer(node_api FOLDER nodes/home/api
     grant_api.cpp grant_front.cpp grant_routes.cpp
     session_routes.cpp shared_routes.cpp avatar_routes.cpp
     typed_time.cpp
-    history_route.cpp
+    history_route.cpp home_route.cpp
     path_route.cpp personal_file.cpp transfer_routes.cpp receiver_urls.cpp queue_route.cpp
     digest_route.cpp
   HEADERS
@@ -28,7 +28,7 @@ hearth_layer(node_api FOLDER nodes/home/api
     path_route.hpp personal_file.hpp audience.hpp queue_route.hpp digest_route.hpp
     amended_exchange.hpp media_routes.hpp playback_request.hpp playback_route.hpp
   INTERNAL
-    hls_routes.hpp receiver_urls.hpp
+    hls_routes.hpp home_route.hpp receiver_urls.hpp
     account_call.hpp account_json.hpp page_arguments.hpp
     page_routes.hpp transfer_routes.hpp
     grant_api.hpp grant_front.hpp session_routes.hpp shared_routes.hpp

@@ -9,6 +9,7 @@
 #include "nodes/home/api/digest_route.hpp"
 #include "nodes/home/api/embedded_files.hpp"
 #include "nodes/home/api/history_route.hpp"
+#include "nodes/home/api/home_route.hpp"
 #include "nodes/home/api/item_json.hpp"
 #include "nodes/home/api/library_arguments.hpp"
 #include "nodes/home/api/page_arguments.hpp"
@@ -31,17 +32,6 @@ using http::ExchangePtr;
 using http::PathValues;
 using Json = nlohmann::ordered_json;
 
-/// Turns the answer to a question into the answer to a request.
-template <class Expected>
-using Show = std::function<http::Response(const Expected&)>;
-
-template <class Expected>
-media::Reply<Expected> answering(ExchangePtr exchange, Show<Expected> show) {
-  return [asker = std::move(exchange), shown = std::move(show)](const Result<Expected>& answer) {
-    asker->respond(answer ? shown(answer.value()) : http::problem_of(answer.error()));
-  };
-}
-
 /// What a search finds only among all files, because no view lists it.
 home::ItemsPage folders_and_extras_in(home::ItemsPage page) {
   std::erase_if(page.items, [](const home::Item& item) {
@@ -52,72 +42,52 @@ home::ItemsPage folders_and_extras_in(home::ItemsPage page) {
   return page;
 }
 
-/// A route below /homes/{home} whose question is made of the request.
-template <class Question, class Operation>
-http::RouteHandler page_route(const ApiContext& context,
-                              Result<Question> (*make)(const http::Request&, const PathValues&),
-                              Operation operation) {
-  return [context, make, operation](const ExchangePtr& exchange, const PathValues& values) {
-    const auto home = home_of(values);
-    const auto question = home ? make(exchange->request(), values) : home.error();
-    const auto query = http::Query::parse(exchange->request().query);
-    const auto narrows = question ? flag_in(query.value(), "foldersAndExtras") : question.error();
-    if (!narrows) {
-      exchange->respond(http::problem_of(narrows.error()));
-      return;
-    }
-    const auto show = [urls = urls_for(context, exchange->request(), home.value()),
-                       counts = question.value().options.counts,
-                       is_narrowed = narrows.value()](const home::ItemsPage& page) {
-      auto json =
-          is_narrowed ? page_json(folders_and_extras_in(page), urls) : page_json(page, urls);
-      if (counts) {
-        json["total"] = page.total;
-      }
-      return ok(json);
-    };
-    (context.library.*operation)(home.value(), question.value(),
-                                 answering<home::ItemsPage>(exchange, show));
-  };
+http::Response page_response(home::ItemsPage page, const home::ListOptions& options, bool narrows,
+                             const MediaUrls& urls) {
+  if (narrows) {
+    page = folders_and_extras_in(std::move(page));
+  }
+  auto json = page_json(page, urls);
+  if (options.counts) {
+    json["total"] = page.total;
+  }
+  return ok(json);
 }
 
-void show_item(const ApiContext& context, const ExchangePtr& exchange, const PathValues& values) {
-  const auto home = home_of(values);
-  const auto item = item_of(values.at("item"));
-  const auto query = http::Query::parse(exchange->request().query);
-  const auto follows_heirs = query ? flag_in(*query, "followHeirs") : false;
-  if (!home || !item) {
-    exchange->respond(http::problem_of(home ? item.error() : home.error()));
-    return;
-  }
-  if (!follows_heirs) {
-    exchange->respond(http::problem_of(follows_heirs.error()));
-    return;
-  }
-  const auto show = [exchange, find_path = context.find_path,
-                     urls = urls_for(context, exchange->request(), home.value())](
-                        const Result<home::Item>& found) {
-    if (!found || !find_path || found.value().kind == home::ItemKind::container) {
-      exchange->respond(found ? ok(item_json(found.value(), urls))
-                              : http::problem_of(found.error()));
-      return;
+Task<http::Response> browse_items(const HomeRequest& asked) {
+  const auto question = co_await browse_question(asked.request, asked.values);
+  const bool narrows = co_await flag_in(asked.query, "foldersAndExtras");
+  auto page = co_await asked.library.browse(question);
+  co_return page_response(std::move(page), question.options, narrows, asked.urls);
+}
+
+Task<http::Response> search_items(const HomeRequest& asked) {
+  const auto question = co_await search_question(asked.request, asked.values);
+  const bool narrows = co_await flag_in(asked.query, "foldersAndExtras");
+  auto page = co_await asked.library.search(question);
+  co_return page_response(std::move(page), question.options, narrows, asked.urls);
+}
+
+Task<http::Response> show_item(const HomeRequest& asked, Result<ItemId> named) {
+  const auto id = co_await named;
+  const bool follows_heirs = co_await flag_in(asked.query, "followHeirs");
+  const auto item = co_await asked.library.show(id, follows_heirs);
+  auto json = item_json(item, asked.urls);
+  if (asked.context.find_path && item.kind != home::ItemKind::container) {
+    const auto find = [&](media::Reply<std::string> reply) {
+      asked.context.find_path(item.id, std::move(reply));
+    };
+    const auto path = co_await Task<std::string>::of_reply(find);
+    if (!path.empty()) {
+      json["path"] = path_text(Bytes(path.begin(), path.end()));
     }
-    find_path(found.value().id,
-              [exchange, json = item_json(found.value(), urls)](const std::string& path) mutable {
-                if (!path.empty()) {
-                  json["path"] = path_text(Bytes(path.begin(), path.end()));
-                }
-                exchange->respond(ok(json));
-              });
-  };
-  context.library.show(home.value(), item.value(), show, follows_heirs.value());
+  }
+  co_return ok(json);
 }
 
 http::RouteHandler view_route(const ApiContext& context, home::View view) {
-  return [context, view](const ExchangePtr& exchange, PathValues values) {
-    values["item"] = to_text(home::view_id(view));
-    show_item(context, exchange, values);
-  };
+  return home_route(
+      context, [view](const HomeRequest& asked) { return show_item(asked, home::view_id(view)); });
 }
 
 void list_views(const ExchangePtr& exchange, const PathValues& values) {
@@ -140,49 +110,30 @@ Result<home::FindFolder> folder_question(const http::Request& request) {
   return home::FindFolder{path.value_or(""), *folder};
 }
 
-void show_folder(const ApiContext& context, const ExchangePtr& exchange, const PathValues& values) {
-  const auto home = home_of(values);
-  const auto question = home ? folder_question(exchange->request()) : home.error();
-  if (!question) {
-    exchange->respond(http::problem_of(question.error()));
-    return;
-  }
-  const auto show = [](const home::FolderFound& found) {
-    return ok({{"id", to_text(found.folder)}, {"path", found.path}, {"item", to_text(found.item)}});
-  };
-  context.library.find_folder(home.value(), question.value(),
-                              answering<home::FolderFound>(exchange, show));
+Task<http::Response> show_folder(const HomeRequest& asked) {
+  const auto question = co_await folder_question(asked.request);
+  const auto found = co_await asked.library.find_folder(question);
+  co_return ok(
+      {{"id", to_text(found.folder)}, {"path", found.path}, {"item", to_text(found.item)}});
 }
 
-void ask_for_scan(const ApiContext& context, const ExchangePtr& exchange, const PathValues& values,
-                  bool start) {
-  const auto home = home_of(values);
-  if (!home) {
-    exchange->respond(http::problem_of(home.error()));
-    return;
-  }
-  auto reply = answering<home::ScanShown>(exchange, [start](const home::ScanShown& shown) {
-    auto response = ok(scan_json(shown));
-    response.status = start ? 202 : 200;
-    return response;
-  });
-  if (start) {
-    context.library.start_scan(home.value(), std::move(reply));
-  } else {
-    context.library.show_scan(home.value(), std::move(reply));
-  }
+Task<http::Response> start_scan(const HomeRequest& asked) {
+  auto response = ok(scan_json(co_await asked.library.start_scan()));
+  response.status = 202;
+  co_return response;
 }
 
-void show_path(const ApiContext& context, const ExchangePtr& exchange, const PathValues& values) {
-  const auto home = home_of(values);
-  if (!home) {
-    exchange->respond(http::problem_of(home.error()));
-    return;
-  }
-  const auto show = [id = home.value()](const client::PathView& view) {
-    return ok(path_json(id, view));
-  };
-  context.library.path(home.value(), answering<client::PathView>(exchange, show));
+Task<http::Response> show_scan(const HomeRequest& asked) {
+  co_return ok(scan_json(co_await asked.library.show_scan()));
+}
+
+Task<http::Response> show_path(const HomeRequest& asked) {
+  const auto view = co_await asked.library.path();
+  co_return ok(path_json(asked.library.home(), view));
+}
+
+Task<http::Response> list_homes(media::MediaSource& source) {
+  co_return ok(homes_json(co_await media::homes_of(source)));
 }
 
 }  // namespace
@@ -196,13 +147,13 @@ MediaUrls urls_for(const ApiContext& context, const http::Request& request, cons
 }
 
 http::RouteHandler browse_route(const ApiContext& context) {
-  return page_route(context, browse_question, &media::MediaSource::browse);
+  return home_route(context, browse_items);
 }
 
 http::RouteHandler item_route(const ApiContext& context) {
-  return [context](const ExchangePtr& exchange, const PathValues& values) {
-    show_item(context, exchange, values);
-  };
+  return home_route(context, [](const HomeRequest& asked) {
+    return show_item(asked, item_of(asked.values.at("item")));
+  });
 }
 
 http::Response json_response(unsigned status, std::string body) {
@@ -219,11 +170,10 @@ http::Response ok(const Json& json) {
 }
 
 void add_api_routes(http::Router& router, const ApiContext& context) {
-  router.add({"GET", "/api/v1/homes"},
-             [context](const ExchangePtr& exchange, const PathValues& /*values*/) {
-               context.library.homes(answering<client::HomesView>(
-                   exchange, [](const client::HomesView& view) { return ok(homes_json(view)); }));
-             });
+  router.add({"GET", "/api/v1/homes"}, [&source = context.library](const ExchangePtr& /*exchange*/,
+                                                                   const PathValues& /*values*/) {
+    return list_homes(source);
+  });
   router.add({"GET", "/api/v1/homes/{home}/items"}, browse_route(context));
   router.add({"GET", "/api/v1/homes/{home}/views"}, list_views);
   router.add({"GET", "/api/v1/homes/{home}/views/{view}"}, browse_route(context));
@@ -232,28 +182,15 @@ void add_api_routes(http::Router& router, const ApiContext& context) {
   router.add({"GET", "/api/v1/homes/{home}/history"}, history_route(context));
   add_personal_routes(router, context);
   add_transfer_routes(router, context);
-  router.add({"GET", "/api/v1/homes/{home}/search"},
-             page_route(context, search_question, &media::MediaSource::search));
+  router.add({"GET", "/api/v1/homes/{home}/search"}, home_route(context, search_items));
   router.add({"GET", "/api/v1/homes/{home}/items/{item}"}, item_route(context));
   router.add({"GET", "/api/v1/homes/{home}/items/{item}/queue"}, queue_route(context));
   router.add({"POST", "/api/v1/homes/{home}/items/{item}/playback"}, playback_route(context));
   router.add({"POST", "/api/v1/homes/{home}/digests"}, digest_route(context));
-  router.add({"GET", "/api/v1/homes/{home}/folder"},
-             [context](const ExchangePtr& exchange, const PathValues& values) {
-               show_folder(context, exchange, values);
-             });
-  router.add({"POST", "/api/v1/homes/{home}/rescan"},
-             [context](const ExchangePtr& exchange, const PathValues& values) {
-               ask_for_scan(context, exchange, values, true);
-             });
-  router.add({"GET", "/api/v1/homes/{home}/scan"},
-             [context](const ExchangePtr& exchange, const PathValues& values) {
-               ask_for_scan(context, exchange, values, false);
-             });
-  router.add({"GET", "/api/v1/homes/{home}/path"},
-             [context](const ExchangePtr& exchange, const PathValues& values) {
-               show_path(context, exchange, values);
-             });
+  router.add({"GET", "/api/v1/homes/{home}/folder"}, home_route(context, show_folder));
+  router.add({"POST", "/api/v1/homes/{home}/rescan"}, home_route(context, start_scan));
+  router.add({"GET", "/api/v1/homes/{home}/scan"}, home_route(context, show_scan));
+  router.add({"GET", "/api/v1/homes/{home}/path"}, home_route(context, show_path));
   router.add({"GET", "/api/v1/openapi.json"},
              [](const ExchangePtr& exchange, const PathValues& /*values*/) {
                exchange->respond(json_response(200, std::string{embedded_file("openapi.json")}));

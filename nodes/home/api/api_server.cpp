@@ -16,6 +16,7 @@
 #include "nodes/home/api/page_routes.hpp"
 #include "nodes/home/api/session_routes.hpp"
 #include "nodes/home/auth/access.hpp"
+#include "nodes/home/media/library.hpp"
 
 #include <algorithm>
 #include <array>
@@ -147,8 +148,9 @@ class ApiServer::Impl {
     const auto lost = std::make_shared<std::promise<bool>>();
     auto answer = lost->get_future();
     loop_.post([this, share, lost] {
-      library_.find_folder(
-          share.home, {{}, share.folder}, [lost](const Result<home::FolderFound>& found) {
+      media::Library(library_, share.home)
+          .find_folder({{}, share.folder})
+          .then([lost](const Result<home::FolderFound>& found) {
             lost->set_value(!found && found.error().code == ErrorCode::folder_unknown);
           });
     });
@@ -160,9 +162,11 @@ class ApiServer::Impl {
     const auto holds = std::make_shared<std::promise<std::optional<bool>>>();
     auto answer = holds->get_future();
     loop_.post([this, id, holds, command = home::share_choice(share, originals)] {
-      library_.manage(id, {command}, [holds](const Result<home::AccessShown>& shown) {
-        holds->set_value(shown ? home::gives_originals(shown.value()) : std::nullopt);
-      });
+      media::Library(library_, id)
+          .manage({command})
+          .then([holds](const Result<home::AccessShown>& shown) {
+            holds->set_value(shown ? home::gives_originals(shown.value()) : std::nullopt);
+          });
     });
     return answer;
   }

@@ -4,6 +4,7 @@
 #include "messages/base/text.hpp"
 #include "messages/seal/password.hpp"
 #include "nodes/common/http/problem.hpp"
+#include "nodes/common/http/serve.hpp"
 #include "nodes/common/http/text.hpp"
 #include "nodes/common/support/program/version.hpp"
 #include "nodes/home/api/audience.hpp"
@@ -139,7 +140,7 @@ bool GrantFront::handle_link_or_app(const http::ExchangePtr& exchange) {
   }
   const auto token = link_token_in(path);
   if (token) {
-    open_link(*token, exchange);
+    http::serve(exchange, open_link(*token, exchange));
   }
   return token.has_value();
 }
@@ -156,62 +157,62 @@ void GrantFront::handle_public(const http::ExchangePtr& exchange) {
   } else if (auto refusal = needs_login ? refusal_of_other_pages(request) : std::nullopt) {
     exchange->respond(std::move(*refusal));
   } else if (needs_login && !signs_in) {
-    open_login(exchange);
+    http::serve(exchange, open_login(exchange));
   } else {
     open_routes_.handle(exchange);
   }
 }
 
-void GrantFront::open_link(const std::string& token, const http::ExchangePtr& exchange,
-                           bool has_waited) {
-  const auto answer = [this, token, exchange, has_waited](const Result<Verified>& verified) {
-    const auto& request = exchange->request();
-    if (request.path.starts_with("/s/") && (request.method == "GET" || request.method == "HEAD")) {
-      if (verified) {
-        exchange->mark_authenticated();
-      }
-      auto page = app_page(request, verified ? 200 : link_problem(verified.error()).status);
-      page.fields.set("x-robots-tag", "noindex");
-      exchange->respond(std::move(page));
-    } else if (!verified) {
-      exchange->respond(link_problem(verified.error()));
-    } else if (has_waited || exchange->request().path != "/api/v1/shared/" + token ||
-               !watch_link(loop_, context_.library, verified.value(), exchange,
-                           [this, token, exchange] { open_link(token, exchange, true); })) {
-      serve(verified.value(), token, exchange);
-    }
-  };
-  check_.ask(home::question_for(home::GrantKind::link, token), exchange->request(), answer);
-}
-
-void GrantFront::open_login(const http::ExchangePtr& exchange) {
-  const auto token = login_cookie(exchange->request(), home_);
-  if (!token) {
-    exchange->respond(
-        signed_out_response(exchange->request(), home_, {ErrorCode::login_needed, ""}));
-    return;
+Task<> GrantFront::open_link(std::string token, http::ExchangePtr exchange) {
+  const auto& request = exchange->request();
+  const auto question = home::question_for(home::GrantKind::link, token);
+  auto link = co_await verify_credential(check_, question, request).result();
+  if (link && !link.value().shown.grants.empty() &&
+      waiting_query(request, "/api/v1/shared/" + token)) {
+    exchange->mark_authenticated();
+    const media::Library library(context_.library, link.value().home);
+    co_await watch_grant(loop_, library, link.value().shown.grants.front());
+    link = co_await verify_credential(check_, question, request).result();
   }
-  // The URLs hold only the login's id. They are useless without the cookie, and never change.
-  const auto answer = [this, exchange](const Result<Verified>& verified) {
-    if (verified) {
-      serve(verified.value(), to_text(verified.value().shown.grants.at(0).id), exchange);
-    } else {
-      exchange->respond(signed_out_response(exchange->request(), home_, verified.error()));
+  if (request.path.starts_with("/s/") && (request.method == "GET" || request.method == "HEAD")) {
+    if (link) {
+      exchange->mark_authenticated();
     }
-  };
-  check_.ask(home::question_for(home::GrantKind::login, *token), exchange->request(), answer);
+    auto page = app_page(request, link ? 200 : link_problem(link.error()).status);
+    page.fields.set("x-robots-tag", "noindex");
+    exchange->respond(std::move(page));
+  } else if (!link) {
+    exchange->respond(link_problem(link.error()));
+  } else if (link.value().shown.grants.empty()) {
+    co_return Error{ErrorCode::message_malformed, ""};
+  } else {
+    exchange->mark_authenticated();
+    api_for(link.value(), token).handle(exchange);
+  }
+  co_return {};
 }
 
-void GrantFront::serve(const Verified& verified, const std::string& capability,
-                       const http::ExchangePtr& exchange) {
-  if (verified.shown.grants.empty()) {
-    exchange->respond(http::problem_of({ErrorCode::message_malformed, ""}));
-    return;
+Task<> GrantFront::open_login(http::ExchangePtr exchange) {
+  const auto& request = exchange->request();
+  Result<Verified> login = Error{ErrorCode::login_needed, ""};
+  if (const auto token = login_cookie(request, home_)) {
+    const auto question = home::question_for(home::GrantKind::login, *token);
+    login = co_await verify_credential(check_, question, request).result();
+  }
+  if (!login) {
+    exchange->respond(signed_out_response(request, home_, login.error()));
+    co_return {};
   }
   exchange->mark_authenticated();
-  if (!watch_login(loop_, context_.library, verified, exchange)) {
-    api_for(verified, capability).handle(exchange);
+  const auto& grant = login.value().shown.grants.at(0);
+  if (const auto query = waiting_query(request, session_path)) {
+    const media::Library library(context_.library, login.value().home);
+    exchange->respond(co_await watch_grant(loop_, library, grant, query->find("scope")));
+  } else {
+    // The URLs hold only the login's id. They are useless without the cookie, and never change.
+    api_for(login.value(), to_text(grant.id)).handle(exchange);
   }
+  co_return {};
 }
 
 GrantApi& GrantFront::api_for(const Verified& verified, const std::string& capability) {

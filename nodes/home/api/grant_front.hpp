@@ -23,11 +23,10 @@ class GrantFront {
   void handle_public(const http::ExchangePtr& exchange);
 
  private:
-  void open_link(const std::string& token, const http::ExchangePtr& exchange,
-                 bool has_waited = false);
-  void open_login(const http::ExchangePtr& exchange);
-  void serve(const Verified& verified, const std::string& capability,
-             const http::ExchangePtr& exchange);
+  // These hand the exchange to a router after their last wait, and its handler then takes over
+  // `Exchange::on_client_gone`.
+  Task<> open_link(std::string token, http::ExchangePtr exchange);
+  Task<> open_login(http::ExchangePtr exchange);
   [[nodiscard]] GrantApi& api_for(const Verified& verified, const std::string& capability);
 
   http::EventLoop& loop_;

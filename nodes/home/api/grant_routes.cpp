@@ -7,7 +7,7 @@
 #include "messages/base/result.hpp"
 #include "messages/directory/pairing_code.hpp"
 #include "nodes/common/http/problem.hpp"
-#include "nodes/home/api/item_json.hpp"
+#include "nodes/home/api/home_route.hpp"
 #include "nodes/home/api/json_body.hpp"
 #include "nodes/home/api/library_arguments.hpp"
 #include "storage/input/bounded_json.hpp"
@@ -16,6 +16,7 @@
 #include <array>
 #include <charconv>
 #include <fmt/format.h>
+#include <functional>
 #include <nlohmann/json.hpp>
 #include <utility>
 
@@ -99,9 +100,11 @@ Result<std::uint32_t> read_lifetime(const nlohmann::json& body, const char* what
 
 /// An empty name must not turn what was meant for a person into the owner's.
 Result<std::string> read_person(const nlohmann::json& body, const char* member) {
-  const auto person = trimmed_name(body.value(member, ""));
-  const auto named = body.contains(member) ? check_new_name(person) : Result<void>();
-  return named ? Result<std::string>(person) : named.error();
+  auto person = trimmed_name(body.value(member, ""));
+  if (body.contains(member)) {
+    HEARTH_TRY(check_new_name(person));
+  }
+  return person;
 }
 
 Result<AccessQuestion> read_listing(const GrantRequest& asked) {
@@ -184,14 +187,10 @@ Result<AccessQuestion> read_confirmation(const GrantRequest& asked) {
   if (asked.request.body.find("\"check\"") == std::string::npos) {
     return AccessQuestion{command};  // The API's description allows other members here.
   }
-  const auto body = json_body(asked.request, {{"check"}});
-  if (!body) {
-    return body.error();
-  }
-  const auto text = body.value().value("check", "");
+  HEARTH_TRY_VALUE(body, json_body(asked.request, {{"check"}}));
+  const auto text = body.value("check", "");
   const auto read = std::from_chars(text.data(), text.data() + text.size(), command.digest, 16);
-  if (body.value().contains("check") &&
-      (read.ptr != text.data() + text.size() || command.digest == 0)) {
+  if (body.contains("check") && (read.ptr != text.data() + text.size() || command.digest == 0)) {
     return Error{ErrorCode::value_invalid, "check takes the value that the listed link has"};
   }
   return AccessQuestion{command};
@@ -374,15 +373,6 @@ struct GrantWriter {
   }
 };
 
-void ask_for_grants(media::MediaSource& library, const NodeId& home, const GrantWriter& writer,
-                    const http::ExchangePtr& exchange) {
-  library.manage(
-      home, writer.question,
-      [exchange, own = writer](const Result<home::AccessShown>& shown) mutable {
-        exchange->respond(shown ? own.response_to(shown.value()) : own.response_to(shown.error()));
-      });
-}
-
 /// Whether `question` creates a login or an app password, which is a person's or the owner's.
 bool needs_holder(const AccessQuestion& question) {
   return question.is<home::CreateInvitation, home::ApproveCode, home::CreateAppPassword>();
@@ -408,30 +398,44 @@ Result<void> check_holder(const http::Request& request, const std::vector<home::
   return {};
 }
 
-/// Asks for the persons first. That answer also has the home's address, which an invitation needs,
-/// and which is checked now because the invitation would displace an older one.
-void ask_for_holder(media::MediaSource& library, const NodeId& home, const GrantWriter& writer,
-                    const http::ExchangePtr& exchange) {
-  const auto create = [&library, home, writer, exchange](const Result<home::AccessShown>& listed) {
+Task<http::Response> manage_grants(const GrantRoute& route, const home::GrantId& current,
+                                   const HomeRequest& asked) {
+  const auto& request = asked.request;
+  const auto question = co_await question_of(route, request, asked.values);
+  auto lan_url = asked.context.lan_url ? asked.context.lan_url() : "";
+  if (question.in_lan && lan_url.empty()) {
+    co_return http::problem(
+        409, "lan_off",
+        "the home has no address in its own network: start it with home.lan=auto, "
+        "check that it is connected, and ask it rather than a gateway");
+  }
+  // The caller knows best under which name its network reaches the home. But these URLs are for
+  // other devices, and not all of them resolve multicast DNS.
+  const bool is_mdns = request.host.find(".local:") != std::string::npos;
+  lan_url = request.is_lan && !is_mdns && !lan_url.empty() ? origin_of(request) : lan_url;
+  const auto like = asked.query.find("like").value_or("");
+  GrantWriter writer{route, question, asked.urls, current, lan_url, like};
+  if (needs_holder(question)) {
+    const auto listed =
+        co_await asked.library.manage({home::ListGrants{GrantKind::person}}).result();
     if (!listed) {
-      exchange->respond(writer.response_to(listed.error()));
-      return;
+      co_return writer.response_to(listed.error());
     }
+    // An invitation needs the home's address. That is checked now, because the invitation would
+    // displace an older one.
     const auto& url = listed.value().public_url;
-    if (writer.route.kind == GrantKind::invitation && writer.lan_url.empty() &&
-        !url.starts_with("https://") && !url.starts_with("http://")) {
-      exchange->respond(
-          http::problem(409, "https_off",
-                        "the home has no public address yet: run `hearth https on` at the home, "
-                        "and wait until `hearth https status` says that it is ready, or start "
-                        "the home with home.lan=auto for phones in its own network"));
-    } else if (const auto named = check_holder(exchange->request(), listed.value().grants)) {
-      ask_for_grants(library, home, writer, exchange);
-    } else {
-      exchange->respond(http::problem_of(named.error()));
+    if (route.kind == GrantKind::invitation && lan_url.empty() && !url.starts_with("https://") &&
+        !url.starts_with("http://")) {
+      co_return http::problem(
+          409, "https_off",
+          "the home has no public address yet: run `hearth https on` at the home, "
+          "and wait until `hearth https status` says that it is ready, or start "
+          "the home with home.lan=auto for phones in its own network");
     }
-  };
-  library.manage(home, {home::ListGrants{GrantKind::person}}, create);
+    co_await check_holder(request, listed.value().grants);
+  }
+  const auto shown = co_await asked.library.manage(question).result();
+  co_return shown ? writer.response_to(shown.value()) : writer.response_to(shown.error());
 }
 
 }  // namespace
@@ -439,35 +443,8 @@ void ask_for_holder(media::MediaSource& library, const NodeId& home, const Grant
 void add_grant_routes(http::Router& router, const ApiContext& context,
                       const home::GrantId& current) {
   for (const auto& route : grant_routes) {
-    const auto handle = [context, route, current](const http::ExchangePtr& exchange,
-                                                  const http::PathValues& values) -> Result<void> {
-      HEARTH_TRY_VALUE(home, home_of(values));
-      HEARTH_TRY_VALUE(question, question_of(route, exchange->request(), values));
-      const auto& request = exchange->request();
-      auto lan_url = context.lan_url ? context.lan_url() : "";
-      if (question.in_lan && lan_url.empty()) {
-        exchange->respond(http::problem(
-            409, "lan_off",
-            "the home has no address in its own network: start it with home.lan=auto, "
-            "check that it is connected, and ask it rather than a gateway"));
-        return {};
-      }
-      // The caller knows best under which name its network reaches the home. But these URLs are
-      // for other devices, and not all of them resolve multicast DNS.
-      const bool is_mdns = request.host.find(".local:") != std::string::npos;
-      lan_url = request.is_lan && !is_mdns && !lan_url.empty() ? origin_of(request) : lan_url;
-      const auto query = http::Query::parse(request.query);
-      const GrantWriter writer{route,   question, urls_for(context, request, home),
-                               current, lan_url,  query ? query->find("like").value_or("") : ""};
-      if (needs_holder(question)) {
-        ask_for_holder(context.library, home, writer, exchange);
-      } else {
-        ask_for_grants(context.library, home, writer, exchange);
-      }
-      return {};
-    };
     router.add({route.method, std::string("/api/v1/homes/{home}/") + route.path},
-               answering_errors(handle));
+               home_route(context, std::bind_front(manage_grants, route, current)));
   }
 }
 

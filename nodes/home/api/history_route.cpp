@@ -2,8 +2,7 @@
 
 #include "messages/base/result.hpp"
 #include "messages/home/views.hpp"
-#include "nodes/common/http/problem.hpp"
-#include "nodes/home/api/item_json.hpp"
+#include "nodes/home/api/home_route.hpp"
 #include "nodes/home/api/library_arguments.hpp"
 #include "nodes/home/api/page_arguments.hpp"
 
@@ -46,6 +45,13 @@ nlohmann::ordered_json history_entry_json(const home::HistoryStep& step,
   return json;
 }
 
+Task<http::Response> show_history(const HomeRequest& asked) {
+  const auto question = co_await history_question(asked.request);
+  const auto page = co_await asked.library.browse(question);
+  const auto describe = [&asked](const home::Item& item) { return item_json(item, asked.urls); };
+  co_return ok(history_json(page, describe));
+}
+
 }  // namespace
 
 Result<home::BrowseItems> history_question(const http::Request& request) {
@@ -72,19 +78,7 @@ nlohmann::ordered_json history_json(const home::ItemsPage& page, const DescribeI
 }
 
 http::RouteHandler history_route(const ApiContext& context) {
-  return answering_errors(
-      [context](const http::ExchangePtr& exchange, const http::PathValues& values) -> Result<void> {
-        HEARTH_TRY_VALUE(home, home_of(values));
-        HEARTH_TRY_VALUE(question, history_question(exchange->request()));
-        const auto answer = [exchange, urls = urls_for(context, exchange->request(), home)](
-                                const Result<home::ItemsPage>& page) {
-          const auto describe = [&urls](const home::Item& item) { return item_json(item, urls); };
-          exchange->respond(page ? ok(history_json(page.value(), describe))
-                                 : http::problem_of(page.error()));
-        };
-        context.library.browse(home, question, answer);
-        return {};
-      });
+  return home_route(context, show_history);
 }
 
 Result<home::ChangeId> undone_change_in(const nlohmann::json& body) {

@@ -52,19 +52,15 @@ Result<std::string> master_playlist(const home::Item& item, const http::Query& q
                              std::bind_front(playlist_url, stamp_query(item)));
 }
 
-void serve_subtitle_segment(media::MediaSource& library, const media::Fetch& fetch,
-                            const http::ExchangePtr& exchange) {
-  media::fetch_whole(library, fetch, [exchange](const Result<std::string>& text) {
-    if (!text) {
-      exchange->respond(http::problem_of(text.error()));
-      return;
-    }
-    http::Response response;
-    response.fields.add("content-type", std::string(media::webvtt_mime));
-    response.fields.add("cache-control", "no-store");
-    response.body = media::with_timestamp_map(text.value());
-    exchange->respond(std::move(response));
-  });
+Task<http::Response> subtitle_segment(media::Library library, const HlsText& wanted) {
+  const media::Fetch fetch{
+      .home = library.home(), .item = wanted.item.id, .version = {}, .rendition = wanted.rendition};
+  const auto text = co_await media::fetch_whole(library.source(), fetch);
+  http::Response response;
+  response.fields.add("content-type", std::string(media::webvtt_mime));
+  response.fields.add("cache-control", "no-store");
+  response.body = media::with_timestamp_map(text);
+  co_return response;
 }
 
 /// The files of a media playlist, for a client that joins them and has no HLS player.
@@ -91,33 +87,24 @@ bool is_hls_text(std::string_view file) {
   return file.ends_with(".m3u8") || file == "segment.vtt" || file == "index.json";
 }
 
-void serve_hls_text(media::MediaSource& library, const HlsText& wanted,
-                    const http::ExchangePtr& exchange) {
-  const auto& [home, item, file, query, rendition] = wanted;
+Task<http::Response> hls_text(media::Library library, const HlsText& wanted) {
+  const auto& [item, file, query, rendition] = wanted;
   if (file == "master.m3u8") {
-    exchange->respond(media::hls_response(master_playlist(item, query, rendition)));
-  } else if (file == "subtitle.m3u8") {
-    exchange->respond(media::hls_response(media::hls_subtitle_playlist(
-        item.duration_ms, fmt::format("segment.vtt?track={}", rendition.subtitle))));
-  } else if (file == "segment.vtt") {
-    media::Fetch fetch{home, item.id, home::StreamPart::media, {}};
-    fetch.rendition = rendition;
-    serve_subtitle_segment(library, fetch, exchange);
-  } else {
-    const auto answer = [exchange, cut = rendition, is_json = file == "index.json",
-                         film = item](const Result<std::vector<std::uint64_t>>& times) {
-      if (!times) {
-        exchange->respond(http::problem_of(times.error()));
-      } else if (is_json) {
-        exchange->respond(segment_list(film, cut, times.value()));
-      } else {
-        const auto url_of = std::bind_front(segment_url, stamp_query(film));
-        exchange->respond(
-            media::hls_response(media::hls_playlist(film, cut, times.value(), url_of)));
-      }
-    };
-    media::fetch_key_frames(library, home, item, answer);
+    co_return media::hls_response(master_playlist(item, query, rendition));
   }
+  if (file == "subtitle.m3u8") {
+    co_return media::hls_response(media::hls_subtitle_playlist(
+        item.duration_ms, fmt::format("segment.vtt?track={}", rendition.subtitle)));
+  }
+  if (file == "segment.vtt") {
+    co_return co_await subtitle_segment(library, wanted);
+  }
+  const auto times = co_await media::fetch_key_frames(library, item);
+  if (file == "index.json") {
+    co_return segment_list(item, rendition, times);
+  }
+  const auto url_of = std::bind_front(segment_url, stamp_query(item));
+  co_return media::hls_response(media::hls_playlist(item, rendition, times, url_of));
 }
 
 }  // namespace hearth::gateway

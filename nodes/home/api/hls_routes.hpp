@@ -1,9 +1,9 @@
 #pragma once
 // The parts of HLS that are text: playlists, and subtitles with their timestamp map.
 
-#include "nodes/common/http/exchange.hpp"
+#include "nodes/common/http/message.hpp"
 #include "nodes/common/http/uri.hpp"
-#include "nodes/home/media/media_source.hpp"
+#include "nodes/home/media/library.hpp"
 
 #include <string_view>
 
@@ -12,7 +12,6 @@ namespace hearth::gateway {
 [[nodiscard]] bool is_hls_text(std::string_view file);
 
 struct HlsText {
-  const NodeId& home;
   const home::Item& item;
   std::string_view file;
   const http::Query& query;
@@ -20,7 +19,7 @@ struct HlsText {
   const home::Rendition& rendition;
 };
 
-void serve_hls_text(media::MediaSource& library, const HlsText& wanted,
-                    const http::ExchangePtr& exchange);
+/// `wanted` must outlive the task.
+Task<http::Response> hls_text(media::Library library, const HlsText& wanted);
 
 }  // namespace hearth::gateway

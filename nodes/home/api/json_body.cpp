@@ -71,9 +71,7 @@ Result<nlohmann::json> json_body(const http::Request& request,
                  "the body is not a JSON object" + (parsed ? "" : ": it " + parsed.error().detail)};
   }
   auto body = std::move(parsed.value());
-  if (const auto checked = check_members(body, members); !checked) {
-    return checked.error();
-  }
+  HEARTH_TRY(check_members(body, members));
   return body;
 }
 

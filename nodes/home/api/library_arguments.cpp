@@ -76,11 +76,8 @@ Result<home::FilmFilter> film_filter_in(const http::Query& query) {
   const auto text_of = [&query](std::string_view name) {
     return std::string(http::trimmed(query.find(name).value_or("")));
   };
-  const auto unwatched = flag_in(query, "unwatched");
-  if (!unwatched) {
-    return unwatched.error();
-  }
-  home::FilmFilter filter{unwatched.value(), text_of("genre"), text_of("collection")};
+  HEARTH_TRY_VALUE(unwatched, flag_in(query, "unwatched"));
+  home::FilmFilter filter{unwatched, text_of("genre"), text_of("collection")};
   for (const auto* name : {&filter.genre, &filter.collection}) {
     if (name->size() > limits::name_bytes_max || !is_utf8(*name)) {
       return Error{ErrorCode::value_invalid, "a genre or a collection is up to 256 bytes of UTF-8"};
@@ -90,34 +87,26 @@ Result<home::FilmFilter> film_filter_in(const http::Query& query) {
 }
 
 Result<home::BrowseItems> listing_of(const PageArguments& given, const http::PathValues& values) {
-  const auto parent = container_of(given.query, values);
-  const auto offset = number_in(given.query, "offset", 0, std::numeric_limits<std::int32_t>::max());
-  const auto sort = sort_keys_of(given.query.find("sort").value_or(""));
-  if (!parent || !offset || !sort) {
-    return !parent ? parent.error() : !offset ? offset.error() : sort.error();
-  }
-  if (offset.value() != 0 && !given.cursor.empty()) {
+  const auto& query = given.query;
+  HEARTH_TRY_VALUE(parent, container_of(query, values));
+  HEARTH_TRY_VALUE(offset, number_in(query, "offset", 0, std::numeric_limits<std::int32_t>::max()));
+  HEARTH_TRY_VALUE(sort, sort_keys_of(query.find("sort").value_or("")));
+  if (offset != 0 && !given.cursor.empty()) {
     return Error{ErrorCode::value_invalid, "give a cursor or an offset, not both"};
   }
-  const auto like = like_in(given.query);
-  const auto seed = number_in(given.query, "seed", 0, std::numeric_limits<std::uint32_t>::max());
-  if (!like || !seed) {
-    return !like ? like.error() : seed.error();
-  }
-  const auto filter = film_filter_in(given.query);
-  if (!filter) {
-    return filter.error();
-  }
-  const bool counts = given.query.find("offset").has_value();
-  home::ListOptions options{offset.value(), sort.value(), counts, true};
+  HEARTH_TRY_VALUE(like, like_in(query));
+  HEARTH_TRY_VALUE(seed, number_in(query, "seed", 0, std::numeric_limits<std::uint32_t>::max()));
+  HEARTH_TRY_VALUE(filter, film_filter_in(query));
+  const bool counts = query.find("offset").has_value();
+  home::ListOptions options{offset, sort, counts, true};
   // "stills" is for folders, and a view would take it for its subject.
-  if (like.value() != home::view_id(home::View::recent) || !home::view_with_id(parent.value())) {
-    home::set_like(options, like.value());
+  if (like != home::view_id(home::View::recent) || !home::view_with_id(parent)) {
+    home::set_like(options, like);
   }
-  options.seed = seed.value();
-  options.filter = filter.value();
-  options.continues = view_name_in(given.query, values) == continue_name;
-  return home::BrowseItems{parent.value(), given.cursor, given.limit, std::move(options)};
+  options.seed = seed;
+  options.filter = filter;
+  options.continues = view_name_in(query, values) == continue_name;
+  return home::BrowseItems{parent, given.cursor, given.limit, std::move(options)};
 }
 
 }  // namespace
@@ -217,8 +206,8 @@ Result<std::uint32_t> number_in(const http::Query& query, std::string_view name,
 
 Result<home::BrowseItems> browse_question(const http::Request& request,
                                           const http::PathValues& values) {
-  const auto given = page_arguments(request);
-  return given ? listing_of(given.value(), values) : given.error();
+  HEARTH_TRY_VALUE(given, page_arguments(request));
+  return listing_of(given, values);
 }
 
 Result<home::SearchItems> search_question(const http::Request& request,

@@ -3,6 +3,7 @@
 #include "messages/base/text.hpp"
 #include "nodes/common/http/conditions.hpp"
 #include "nodes/common/http/problem.hpp"
+#include "nodes/common/http/serve.hpp"
 #include "nodes/home/api/api.hpp"
 #include "nodes/home/api/digest_route.hpp"
 #include "nodes/home/api/hls_routes.hpp"
@@ -30,79 +31,62 @@ std::optional<MediaName> name_of(const http::PathValues& values, home::StreamPar
   return home && item ? std::optional{MediaName{*home, *item, part}} : std::nullopt;
 }
 
-void serve_rendition(http::EventLoop& loop, media::MediaSource& library, const MediaName& name,
-                     const std::string& file, const http::ExchangePtr& exchange) {
+Task<> serve_rendition(http::EventLoop& loop, media::Library library, ItemId id, std::string file,
+                       http::ExchangePtr exchange) {
   const auto query = http::Query::parse(exchange->request().query);
   if (!query) {
-    exchange->respond(
-        http::problem_of({ErrorCode::value_invalid, "the query is not percent-encoded properly"}));
-    return;
-  }
-  const auto serve = [&loop, &library, name, file, query,
-                      exchange](const Result<home::Item>& item) {
-    const auto rendition = item ? rendition_named(file, *query, item.value()) : item.error();
-    const auto stamp = query->find("stamp").value_or("");
-    if (item && !stamp.empty() && stamp != media::film_stamp(item.value())) {
-      exchange->respond(http::problem_of(media::film_replaced()));
-    } else if (!rendition) {
-      exchange->respond(http::problem_of(rendition.error()));
-    } else if (is_hls_text(file)) {
-      serve_hls_text(library, {name.home, item.value(), file, *query, rendition.value()}, exchange);
-    } else {
-      const auto send = [&loop, &library, name, exchange, item, rendition,
-                         stamp](std::uint64_t start_ms) {
-        media::Fetch fetch{name.home, name.item, home::StreamPart::media, {}};
-        fetch.rendition = rendition.value();
-        fetch.rendition.start_ms = start_ms;
-        media::serve_media(loop, library, std::move(fetch), exchange,
-                           {.item = item.value(), .film_stamp = stamp});
-      };
-      // Subtitles begin where the stream with the same query does.
-      const bool is_subtitle = file.starts_with("subtitle.");
-      const auto stream = is_subtitle ? rendition_named("stream", *query, item.value()) : rendition;
-      stream&& stream.value().format == home::RenditionFormat::mpegts
-          ? media::find_true_start(library, name.home, item.value(), stream.value(), send)
-          : send(rendition.value().start_ms);
-    }
-  };
-  // Nothing in the item decides how a thumbnail is made, and the home checks access when it opens
-  // it.
-  if (file == "thumbnail.jpg") {
-    serve(home::Item{});
-    return;
+    co_return Error{ErrorCode::value_invalid, "the query is not percent-encoded properly"};
   }
   // A playlist that is planned here depends on the caller's languages, so it needs the item anew.
-  file.ends_with(".m3u8") && !query->find("copy")
-      ? library.show(name.home, name.item, serve)
-      : library.show_to_play(name.home, name.item, serve);
+  // Nothing in the item decides how a thumbnail is made, and the home checks access when it opens
+  // it.
+  home::Item item{};
+  if (file.ends_with(".m3u8") && !query->find("copy")) {
+    item = co_await library.show(id);
+  } else if (file != "thumbnail.jpg") {
+    item = co_await library.show_to_play(id);
+  }
+  const auto stamp = query->find("stamp").value_or("");
+  if (!stamp.empty() && stamp != media::film_stamp(item)) {
+    co_return media::film_replaced();
+  }
+  const auto rendition = co_await rendition_named(file, *query, item);
+  if (is_hls_text(file)) {
+    const HlsText wanted{item, file, *query, rendition};
+    exchange->respond(co_await hls_text(library, wanted));
+    co_return {};
+  }
+  media::Fetch fetch{library.home(), id, home::StreamPart::media, {}};
+  fetch.rendition = rendition;
+  // Subtitles begin where the stream with the same query does.
+  const bool is_subtitle = file.starts_with("subtitle.");
+  const auto stream = is_subtitle ? rendition_named("stream", *query, item) : rendition;
+  if (stream && stream.value().format == home::RenditionFormat::mpegts) {
+    fetch.rendition.start_ms = co_await media::find_true_start(library, item, stream.value());
+  }
+  media::serve_media(loop, library.source(), std::move(fetch), exchange,
+                     {.item = std::move(item), .film_stamp = stamp});
+  co_return {};
 }
 
-void serve_zip(media::MediaSource& library, const MediaName& name,
-               const http::ExchangePtr& exchange) {
-  library.show(name.home, name.item, [&library, name, exchange](const Result<home::Item>& item) {
-    item ? media::serve_archive(library, name.home, item.value(), exchange)
-         : exchange->respond(http::problem_of(item.error()));
-  });
+Task<> serve_zip(media::Library library, ItemId id, http::ExchangePtr exchange) {
+  const auto item = co_await library.show(id);
+  co_await media::serve_archive(library, item, exchange);
+  co_return {};
 }
 
-void serve_lyrics(media::MediaSource& library, const MediaName& name,
-                  const http::ExchangePtr& exchange) {
-  const auto answer = [exchange](const Result<media::Lyrics>& found) {
-    if (!found) {
-      exchange->respond(http::problem_of(found.error()));
-      return;
-    }
-    auto response = json_response(200, input::dump_json(lyrics_json(found.value())));
-    const auto etag = '"' + short_digest(response.body) + '"';
-    response.fields.add("etag", etag);
-    const auto condition = http::evaluate_conditions(exchange->request().fields, etag);
-    if (condition == http::Condition::not_modified) {
-      response.status = 304;
-      response.body.clear();
-    }
-    exchange->respond(std::move(response));
-  };
-  media::fetch_lyrics(library, name.home, name.item, answer);
+Task<http::Response> lyrics_response(media::Library library, ItemId id,
+                                     http::ExchangePtr exchange) {
+  const auto lyrics = co_await media::fetch_lyrics(library, id);
+  auto response = json_response(200, input::dump_json(lyrics_json(lyrics)));
+  const auto etag = '"' + short_digest(response.body) + '"';
+  response.fields.add("etag", etag);
+  const auto condition = http::evaluate_conditions(exchange->request().fields, etag);
+  if (condition == http::Condition::not_modified) {
+    response.status = 304;
+    response.body.clear();
+  }
+  co_return response;
 }
 
 bool opens(const ApiContext& context, const std::string& capability, const MediaName& name) {
@@ -150,14 +134,15 @@ std::optional<MediaRequest> media_request(const http::Request& request, std::str
 void serve_media_request(http::EventLoop& loop, media::MediaSource& library,
                          const MediaRequest& wanted, const http::ExchangePtr& exchange) {
   const auto& name = wanted.name;
+  const media::Library at_home(library, name.home);
   if (!wanted.rendition) {
     media::serve_media(loop, library, {name.home, name.item, name.part, {}}, exchange);
   } else if (*wanted.rendition == "lyrics.json") {
-    serve_lyrics(library, name, exchange);
+    http::serve(exchange, lyrics_response(at_home, name.item, exchange));
   } else if (*wanted.rendition == "archive.zip") {
-    serve_zip(library, name, exchange);
+    http::serve(exchange, serve_zip(at_home, name.item, exchange));
   } else {
-    serve_rendition(loop, library, name, *wanted.rendition, exchange);
+    http::serve(exchange, serve_rendition(loop, at_home, name.item, *wanted.rendition, exchange));
   }
 }
 

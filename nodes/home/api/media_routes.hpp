@@ -24,6 +24,7 @@ struct MediaRequest {
 [[nodiscard]] std::optional<MediaRequest> media_request(const http::Request& request,
                                                         std::string_view prefix);
 /// Answers a request whose capability has been checked. `library` must outlive the exchange.
+/// It takes over `Exchange::on_client_gone`, so a task calls it only after its last wait.
 void serve_media_request(http::EventLoop& loop, media::MediaSource& library,
                          const MediaRequest& wanted, const http::ExchangePtr& exchange);
 

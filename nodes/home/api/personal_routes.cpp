@@ -6,7 +6,7 @@
 #include "messages/home/personal_commands.hpp"
 #include "nodes/common/http/problem.hpp"
 #include "nodes/home/api/history_route.hpp"
-#include "nodes/home/api/item_json.hpp"
+#include "nodes/home/api/home_route.hpp"
 #include "nodes/home/api/json_body.hpp"
 #include "nodes/home/api/library_arguments.hpp"
 #include "nodes/home/media/playback_plan.hpp"
@@ -14,6 +14,7 @@
 #include "storage/input/bounded_json.hpp"
 
 #include <algorithm>
+#include <functional>
 #include <limits>
 #include <nlohmann/json.hpp>
 #include <string>
@@ -65,18 +66,14 @@ ReadCommand without_body(const ItemId& item, const Body& /*body*/) {
 }
 
 ReadCommand read_favourite(const ItemId& item, const Body& body) {
-  const auto since_ms = time_member(body, "favouriteAt");
-  if (!since_ms) {
-    return since_ms.error();
-  }
-  return {home::AddFavourite{
-      item, since_ms.value() != 0 ? std::optional(since_ms.value()) : std::nullopt}};
+  HEARTH_TRY_VALUE(since_ms, time_member(body, "favouriteAt"));
+  return {home::AddFavourite{item, since_ms != 0 ? std::optional(since_ms) : std::nullopt}};
 }
 
 ReadCommand read_rating(const ItemId& item, const Body& body) {
   const home::SetRating command{item, body.value("rating", 0U)};
-  const auto checked = home::check_rating(command.stars);
-  return checked ? ReadCommand(command) : checked.error();
+  HEARTH_TRY(home::check_rating(command.stars));
+  return {command};
 }
 
 ReadCommand read_position(const ItemId& item, const Body& body) {
@@ -84,8 +81,8 @@ ReadCommand read_position(const ItemId& item, const Body& body) {
 }
 
 ReadCommand read_undo(const ItemId& item, const Body& body) {
-  const auto change = undone_change_in(body);
-  return change ? ReadCommand(home::UndoChange{item, change.value()}) : change.error();
+  HEARTH_TRY_VALUE(change, undone_change_in(body));
+  return {home::UndoChange{item, change}};
 }
 
 ReadCommand read_forgotten(const ItemId& /*item*/, const Body& body) {
@@ -107,18 +104,15 @@ ReadCommand read_clearing(const ItemId& /*item*/, const Body& /*body*/) {
 
 ReadCommand read_languages(const ItemId& /*item*/, const Body& body) {
   const home::SetLanguages command{{body.value("sound", ""), body.value("subtitles", "")}};
-  const auto checked = home::check_languages(command.languages);
-  return checked ? ReadCommand(command) : checked.error();
+  HEARTH_TRY(home::check_languages(command.languages));
+  return {command};
 }
 
 Result<std::vector<ItemId>> entries_in(const Body& body) {
   std::vector<ItemId> entries;
   for (const auto& text : body.value("items", std::vector<std::string>{})) {
-    const auto item = item_of(text);
-    if (!item) {
-      return item.error();
-    }
-    entries.push_back(item.value());
+    HEARTH_TRY_VALUE(item, item_of(text));
+    entries.push_back(item);
   }
   if (entries.size() > home::playlist_items_max) {
     return Error{ErrorCode::value_invalid, "a list holds at most 10000 items: give fewer"};
@@ -128,8 +122,8 @@ Result<std::vector<ItemId>> entries_in(const Body& body) {
 
 Result<home::EditPlaylist> playlist_edit_in(const ItemId& playlist, const Body& body) {
   home::EditPlaylist command{playlist, body.value("name", "")};
-  if (const auto named = check_new_name(command.name); !named && body.contains("name")) {
-    return named.error();
+  if (body.contains("name")) {
+    HEARTH_TRY(check_new_name(command.name));
   }
   command.edit.sets_sharing = body.contains("shared");
   command.edit.is_shared = body.value("shared", false);
@@ -139,15 +133,13 @@ Result<home::EditPlaylist> playlist_edit_in(const ItemId& playlist, const Body& 
   if (body.contains("rules")) {
     command.edit.rules = input::dump_json(body["rules"]);
   }
-  if (const auto edited = home::check_edit(command.edit); !edited) {
-    return edited.error();
-  }
+  HEARTH_TRY(home::check_edit(command.edit));
   return command;
 }
 
 ReadCommand read_playlist_edit(const ItemId& playlist, const Body& body) {
-  const auto command = playlist_edit_in(playlist, body);
-  return command ? ReadCommand(command.value()) : command.error();
+  HEARTH_TRY_VALUE(command, playlist_edit_in(playlist, body));
+  return {std::move(command)};
 }
 
 ReadCommand read_new_playlist(const ItemId& /*item*/, const Body& body) {
@@ -157,27 +149,21 @@ ReadCommand read_new_playlist(const ItemId& /*item*/, const Body& body) {
 }
 
 ReadCommand read_replacement(const ItemId& playlist, const Body& body) {
-  const auto entries = entries_in(body);
-  if (!entries) {
-    return entries.error();
-  }
+  HEARTH_TRY_VALUE(entries, entries_in(body));
   return {home::ReplaceEntries{.playlist = playlist,
-                               .items = entries.value(),
+                               .items = entries,
                                .with_missing = true,
                                .revision = body.value("revision", 0U)}};
 }
 
 ReadCommand read_further_entries(const ItemId& playlist, const Body& body) {
-  const auto entries = entries_in(body);
-  return entries ? ReadCommand(home::AppendEntries{playlist, entries.value()}) : entries.error();
+  HEARTH_TRY_VALUE(entries, entries_in(body));
+  return {home::AppendEntries{playlist, entries}};
 }
 
 ReadCommand read_queue(const ItemId& /*item*/, const Body& body) {
-  const auto entries = entries_in(body);
-  if (!entries) {
-    return entries.error();
-  }
-  return {home::SaveQueue{entries.value(), body.value("index", 0U), body.value("positionMs", 0U)}};
+  HEARTH_TRY_VALUE(entries, entries_in(body));
+  return {home::SaveQueue{entries, body.value("index", 0U), body.value("positionMs", 0U)}};
 }
 
 struct PersonalRoute {
@@ -223,9 +209,10 @@ std::vector<PersonalRoute> personal_routes() {
   };
 }
 
-Result<home::PersonalChange> change_in(const http::Request& request, const PersonalRoute& route,
-                                       const ItemId& item) {
-  HEARTH_TRY_VALUE(body, json_body(request, route.members));
+Result<home::PersonalChange> change_in(const HomeRequest& asked, const PersonalRoute& route) {
+  const auto& values = asked.values;
+  HEARTH_TRY_VALUE(item, values.contains("item") ? item_of(values.at("item")) : ItemId{});
+  HEARTH_TRY_VALUE(body, json_body(asked.request, route.members));
   HEARTH_TRY_VALUE(played_at_ms, time_member(body, "playedAt"));
   HEARTH_TRY_VALUE(command, route.read(item, body));
   return home::PersonalChange{.command = std::move(command), .made_at_ms = played_at_ms};
@@ -243,18 +230,13 @@ Result<home::PersonalChange> with_query(home::PersonalChange change, const http:
   change.id = id;
   if (auto* queue = std::get_if<home::SaveQueue>(&change.command);
       queue != nullptr && query->find("list")) {
-    const auto list = item_of(*query->find("list"));
-    if (!list) {
-      return list.error();
-    }
-    queue->list = list.value();
+    HEARTH_TRY_VALUE(list, item_of(*query->find("list")));
+    queue->list = list;
   }
-  const auto age_ms = number_in(*query, "ageMs", 0, std::numeric_limits<std::uint32_t>::max());
-  if (!age_ms) {
-    return age_ms.error();
-  }
+  HEARTH_TRY_VALUE(age_ms,
+                   number_in(*query, "ageMs", 0, std::numeric_limits<std::uint32_t>::max()));
   if (query->find("ageMs")) {
-    change.made_at_ms = std::max<std::int64_t>(now.time_since_epoch().count() - age_ms.value(), 1);
+    change.made_at_ms = std::max<std::int64_t>(now.time_since_epoch().count() - age_ms, 1);
     if (auto* play = std::get_if<home::CountPlay>(&change.command)) {
       play->time = home::PlayTime::counted;
     }
@@ -280,18 +262,12 @@ http::Response change_response(const Result<home::ItemsPage>& page, bool creates
   return response;
 }
 
-Result<void> record_change(const ApiContext& context, const PersonalRoute& route,
-                           const http::ExchangePtr& exchange, const http::PathValues& values) {
-  HEARTH_TRY_VALUE(home, home_of(values));
-  HEARTH_TRY_VALUE(item, values.contains("item") ? item_of(values.at("item")) : ItemId{});
-  HEARTH_TRY_VALUE(from_body, change_in(exchange->request(), route, item));
-  HEARTH_TRY_VALUE(change, with_query(std::move(from_body), exchange->request(), context.now()));
+Task<http::Response> record_change(const PersonalRoute& route, const HomeRequest& asked) {
+  auto from_body = co_await change_in(asked, route);
+  auto change = co_await with_query(std::move(from_body), asked.request, asked.context.now());
   const bool creates = change.is<home::CreatePlaylist>();
-  const auto urls = urls_for(context, exchange->request(), home);
-  context.library.record(home, std::move(change), [exchange, urls, creates](const auto& page) {
-    exchange->respond(change_response(page, creates, urls));
-  });
-  return {};
+  const auto page = co_await asked.library.record(std::move(change)).result();
+  co_return change_response(page, creates, asked.urls);
 }
 
 Result<home::Languages> read_tracks(const Result<home::Item>& shown, const Body& body) {
@@ -311,31 +287,20 @@ Result<home::Languages> read_tracks(const Result<home::Item>& shown, const Body&
   return media::languages_choosing(shown.value(), choices);
 }
 
-Result<void> record_tracks(const ApiContext& context, const http::ExchangePtr& exchange,
-                           const http::PathValues& values) {
+Task<http::Response> record_tracks(const HomeRequest& asked) {
   using Type = JsonMember::Type;
-  const auto& request = exchange->request();
-  HEARTH_TRY_VALUE(home, home_of(values));
-  HEARTH_TRY_VALUE(item, item_of(values.at("item")));
   const std::vector<JsonMember> members{
       {"sound", Type::number}, {"subtitle", Type::number}, {"forcedOnly", Type::flag}};
-  HEARTH_TRY_VALUE(body, json_body(request, members));
-  HEARTH_TRY_VALUE(queried, with_query({}, request, context.now()));
-  const auto answer =
-      [exchange, urls = urls_for(context, request, home)](const Result<home::ItemsPage>& page) {
-        exchange->respond(change_response(page, false, urls));
-      };
-  const auto record = [&library = context.library, home, body, queried,
-                       answer](const Result<home::Item>& shown) {
-    if (const auto languages = read_tracks(shown, body)) {
-      library.record(home, {home::SetLanguages{languages.value()}, queried.id, queried.made_at_ms},
-                     answer);
-    } else {
-      answer(languages.error());
-    }
-  };
-  context.library.show(home, item, record);
-  return {};
+  const auto item = co_await item_of(asked.values.at("item"));
+  const auto body = co_await json_body(asked.request, members);
+  auto change = co_await with_query({}, asked.request, asked.context.now());
+  const auto languages = read_tracks(co_await asked.library.show(item).result(), body);
+  if (!languages) {
+    co_return change_response(languages.error(), false, asked.urls);
+  }
+  change.command = home::SetLanguages{languages.value()};
+  const auto page = co_await asked.library.record(std::move(change)).result();
+  co_return change_response(page, false, asked.urls);
 }
 
 }  // namespace
@@ -361,14 +326,10 @@ Error with_personal_limits(const Error& error) {
 void add_personal_routes(http::Router& router, const ApiContext& context) {
   for (const auto& route : personal_routes()) {
     router.add({route.method, "/api/v1/homes/{home}/" + route.path},
-               answering_errors([context, route](const auto& exchange, const auto& values) {
-                 return record_change(context, route, exchange, values);
-               }));
+               home_route(context, std::bind_front(record_change, route)));
   }
   router.add({"PUT", "/api/v1/homes/{home}/items/{item}/tracks"},
-             answering_errors([context](const auto& exchange, const auto& values) {
-               return record_tracks(context, exchange, values);
-             }));
+             home_route(context, record_tracks));
 }
 
 }  // namespace hearth::gateway

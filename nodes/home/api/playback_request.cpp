@@ -45,16 +45,10 @@ Result<media::CodecLimits> codec_limits_in(const nlohmann::json& codec) {
       {"channelsMax", MemberType::number},
       {"sampleRateMaxHz", MemberType::number},
   });
-  if (const auto checked = check_members(codec, members); !checked) {
-    return checked.error();
-  }
-  for (const auto& checked :
-       {check_limit(codec, "widthMax", 16, 65'535), check_limit(codec, "heightMax", 16, 65'535),
-        check_limit(codec, "sampleRateMaxHz", 8000, 100'000'000)}) {
-    if (!checked) {
-      return checked.error();
-    }
-  }
+  HEARTH_TRY(check_members(codec, members));
+  HEARTH_TRY(check_limit(codec, "widthMax", 16, 65'535));
+  HEARTH_TRY(check_limit(codec, "heightMax", 16, 65'535));
+  HEARTH_TRY(check_limit(codec, "sampleRateMaxHz", 8000, 100'000'000));
   return media::CodecLimits{.codec = codec.value("codec", ""),
                             .profiles = codec.value("profiles", NameList{}),
                             .tags = codec.value("tags", NameList{}),
@@ -79,12 +73,9 @@ Result<media::DeviceAbilities> device_in(const nlohmann::json& body) {
   }
   NameList names;
   for (const auto& codec : codecs) {
-    const auto limits = codec_limits_in(codec);
-    if (!limits) {
-      return limits.error();
-    }
-    device.codecs.push_back(limits.value());
-    names.push_back(limits.value().codec);
+    HEARTH_TRY_VALUE(limits, codec_limits_in(codec));
+    device.codecs.push_back(limits);
+    names.push_back(limits.codec);
   }
   auto in_hls = body.value("hlsCodecs", NameList{});
   in_hls.insert(in_hls.end(), {"h264", "aac"});
@@ -104,12 +95,8 @@ Result<media::PlaybackChoices> choices_in(const nlohmann::json& body) {
   if (level == levels.end()) {
     return Error{ErrorCode::value_invalid, "\"atLeast\" must be keep, remux or convert"};
   }
-  for (const auto& checked : {check_limit(body, "maxBitrateKbps", 100, 100'000),
-                              check_limit(body, "maxHeight", 16, 2160)}) {
-    if (!checked) {
-      return checked.error();
-    }
-  }
+  HEARTH_TRY(check_limit(body, "maxBitrateKbps", 100, 100'000));
+  HEARTH_TRY(check_limit(body, "maxHeight", 16, 2160));
   const auto index = [&body](const char* name) {
     return body.contains(name) ? std::optional(body.value(name, 0U)) : std::nullopt;
   };

@@ -3,9 +3,7 @@
 #include "actors/library/names/text_tags.hpp"
 #include "messages/base/language.hpp"
 #include "messages/base/result.hpp"
-#include "nodes/common/http/problem.hpp"
-#include "nodes/common/http/uri.hpp"
-#include "nodes/home/api/item_json.hpp"
+#include "nodes/home/api/home_route.hpp"
 #include "nodes/home/api/library_arguments.hpp"
 #include "nodes/home/api/playback_request.hpp"
 #include "nodes/home/api/receiver_urls.hpp"
@@ -135,9 +133,8 @@ nlohmann::ordered_json plan_json(const home::Item& item, const PlaybackRequest& 
   return json;
 }
 
-Result<home::Item> playable_version(const Result<home::Item>& shown, const PlaybackRequest& asked) {
-  HEARTH_TRY(shown);
-  HEARTH_TRY_VALUE(version, version_for(shown.value(), asked));
+Result<home::Item> playable_version(const home::Item& shown, const PlaybackRequest& asked) {
+  HEARTH_TRY_VALUE(version, version_for(shown, asked));
   HEARTH_TRY(check_playback(version, asked.choices));
   // A player shows no reason for a segment that fails, so it is told before it begins.
   if (version.details.picture.is_undecodable) {
@@ -147,6 +144,31 @@ Result<home::Item> playable_version(const Result<home::Item>& shown, const Playb
                    : media::check_decodable(version, plan.rendition));
   }
   return std::move(version);
+}
+
+Task<http::Response> show_playback(const HomeRequest& asked) {
+  const auto id = co_await item_of(asked.values.at("item"));
+  const auto wanted = co_await playback_request(asked.request);
+  const bool takes_media_playlist = co_await flag_in(asked.query, "mediaPlaylist");
+  const bool keeps_origin = co_await flag_in(asked.query, "sameOrigin");
+  const auto& login = asked.context.login;
+  const bool is_signed = wanted.is_for_receiver && !login.is_zero();
+  auto urls = asked.urls;
+  if (is_signed && !keeps_origin) {
+    urls.origin = origin_for_receiver(asked.context, asked.request);
+  }
+  const auto shown = co_await asked.library.show(id);
+  const auto item = co_await playable_version(shown, wanted);
+  auto json = plan_json(item, wanted, is_signed ? for_receiver(urls, login, item.id) : urls,
+                        takes_media_playlist);
+  if (const auto speed = item.context.slow_percent;
+      speed != 0 && json["picture"]["action"] == "convert") {
+    json["conversionSpeedPercent"] = speed;
+  }
+  if (!shown.versions.empty()) {
+    json["version"] = to_text(item.id);
+  }
+  co_return ok(json);
 }
 
 }  // namespace
@@ -171,42 +193,7 @@ std::string planned_url(const home::Item& item, const media::PlaybackPlan& plan,
 }
 
 http::RouteHandler playback_route(const ApiContext& context) {
-  return answering_errors(
-      [context](const http::ExchangePtr& exchange, const http::PathValues& values) -> Result<void> {
-        HEARTH_TRY_VALUE(home, home_of(values));
-        HEARTH_TRY_VALUE(id, item_of(values.at("item")));
-        HEARTH_TRY_VALUE(request, playback_request(exchange->request()));
-        const auto query = http::Query::parse(exchange->request().query).value_or(http::Query{});
-        HEARTH_TRY_VALUE(media_playlist, flag_in(query, "mediaPlaylist"));
-        HEARTH_TRY_VALUE(same_origin, flag_in(query, "sameOrigin"));
-        auto urls = urls_for(context, exchange->request(), home);
-        const bool is_signed = request.is_for_receiver && !context.login.is_zero();
-        if (is_signed && !same_origin) {
-          urls.origin = origin_for_receiver(context, exchange->request());
-        }
-        const auto answer = [exchange, asked = request, urls, is_signed,
-                             takes_media_playlist = media_playlist,
-                             login = context.login](const Result<home::Item>& shown) {
-          const auto item = playable_version(shown, asked);
-          if (!item) {
-            exchange->respond(http::problem_of(item.error()));
-            return;
-          }
-          auto json = plan_json(item.value(), asked,
-                                is_signed ? for_receiver(urls, login, item.value().id) : urls,
-                                takes_media_playlist);
-          if (const auto speed = item.value().context.slow_percent;
-              speed != 0 && json["picture"]["action"] == "convert") {
-            json["conversionSpeedPercent"] = speed;
-          }
-          if (!shown.value().versions.empty()) {
-            json["version"] = to_text(item.value().id);
-          }
-          exchange->respond(ok(json));
-        };
-        context.library.show(home, id, answer);
-        return {};
-      });
+  return home_route(context, show_playback, /*only_reads=*/true);
 }
 
 void add_tracks(nlohmann::ordered_json& json, const home::ItemDetails& details,

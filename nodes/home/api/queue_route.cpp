@@ -1,13 +1,14 @@
 #include "nodes/home/api/queue_route.hpp"
 
-#include "nodes/common/http/problem.hpp"
+#include "messages/base/result.hpp"
 #include "nodes/home/api/item_json.hpp"
 #include "nodes/home/api/library_arguments.hpp"
 #include "nodes/home/media/track_collector.hpp"
 
 #include <algorithm>
-#include <memory>
+#include <functional>
 #include <nlohmann/json.hpp>
+#include <utility>
 
 namespace hearth::gateway {
 
@@ -20,24 +21,19 @@ Result<media::PlayWish> play_wish_in(const http::Request& request, const http::P
   if (!query) {
     return Error{ErrorCode::value_invalid, "the query is not correctly percent-encoded"};
   }
-  const auto home = home_of(values);
-  const auto item = item_of(values.at("item"));
-  const auto from = query->find("from") ? item_of(*query->find("from")) : ItemId{};
-  if (!home || !item || !from) {
-    return !home ? home.error() : !item ? item.error() : from.error();
-  }
-  const auto limit = number_in(*query, "limit", 1, home::playlist_items_max);
-  const auto sort = sort_keys_of(query->find("sort").value_or(""));
+  HEARTH_TRY_VALUE(home, home_of(values));
+  HEARTH_TRY_VALUE(item, item_of(values.at("item")));
+  HEARTH_TRY_VALUE(from, query->find("from") ? item_of(*query->find("from")) : ItemId{});
+  HEARTH_TRY_VALUE(limit, number_in(*query, "limit", 1, home::playlist_items_max));
+  HEARTH_TRY_VALUE(sort, sort_keys_of(query->find("sort").value_or("")));
   const auto day = query->find("day").value_or("");
-  if (const auto is_day = check_day(day); !limit || !sort || !is_day) {
-    return !limit ? limit.error() : !sort ? sort.error() : is_day.error();
-  }
-  media::PlayWish wish{.home = home.value(),
-                       .item = item.value(),
-                       .from = from.value(),
+  HEARTH_TRY(check_day(day));
+  media::PlayWish wish{.home = home,
+                       .item = item,
+                       .from = from,
                        .day = day,
-                       .sort = sort.value(),
-                       .limit = limit.value() == 0 ? usual_queue_limit : limit.value(),
+                       .sort = sort,
+                       .limit = limit == 0 ? usual_queue_limit : limit,
                        .wants_one_batch = true};
   if (const auto resume = query->find("resume")) {
     if (resume != "true" && resume != "false") {
@@ -55,14 +51,19 @@ Result<media::PlayWish> play_wish_in(const http::Request& request, const http::P
   return wish;
 }
 
-http::Response batch_response(const media::TrackBatch& batch, const MediaUrls& urls) {
-  auto json = page_json({batch.tracks, ""}, urls);
+Task<http::Response> show_queue(const ApiContext& context, const http::ExchangePtr& exchange,
+                                const http::PathValues& values) {
+  const auto wish = co_await play_wish_in(exchange->request(), values);
+  const auto urls = urls_for(context, exchange->request(), wish.home);
+  media::TrackCollector collector(context.library, wish);
+  auto batch = co_await collector.first();
+  auto json = page_json({std::move(batch.tracks), ""}, urls);
   json["index"] = batch.index;
   json["positionMs"] = batch.start.count();
   if (batch.is_truncated) {
     json["truncated"] = true;
   }
-  return ok(json);
+  co_return ok(json);
 }
 
 }  // namespace
@@ -75,20 +76,7 @@ Result<void> check_day(const std::string& day) {
 }
 
 http::RouteHandler queue_route(const ApiContext& context) {
-  return [context](const http::ExchangePtr& exchange, const http::PathValues& values) {
-    const auto wish = play_wish_in(exchange->request(), values);
-    if (!wish) {
-      exchange->respond(http::problem_of(wish.error()));
-      return;
-    }
-    // The reply owns the collector, which drops the reply when it has called it.
-    const auto collector = std::make_shared<media::TrackCollector>(context.library, wish.value());
-    const auto urls = urls_for(context, exchange->request(), wish.value().home);
-    collector->first([collector, exchange, urls](const Result<media::TrackBatch>& batch) {
-      exchange->respond(batch ? batch_response(batch.value(), urls)
-                              : http::problem_of(batch.error()));
-    });
-  };
+  return http::serving(std::bind_front(show_queue, context));
 }
 
 }  // namespace hearth::gateway

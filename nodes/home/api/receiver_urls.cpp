@@ -2,10 +2,12 @@
 
 #include "actors/access/credentials.hpp"
 #include "nodes/common/http/problem.hpp"
+#include "nodes/common/http/serve.hpp"
 #include "nodes/common/http/uri.hpp"
 #include "nodes/home/api/amended_exchange.hpp"
 #include "nodes/home/api/media_routes.hpp"
 #include "nodes/home/media/grant_source.hpp"
+#include "nodes/home/media/library.hpp"
 
 #include <memory>
 #include <nlohmann/json.hpp>
@@ -64,19 +66,42 @@ http::Response wifi_way(const ApiContext& context, const NodeId& home,
              {"key", to_text(context.login) + key}});
 }
 
-void invite_to_wifi(const ApiContext& context, const NodeId& home,
-                    const http::ExchangePtr& exchange) {
+Task<http::Response> invite_to_wifi(const ApiContext& context, const NodeId& home) {
   const auto url = lan_url_of(context);
   if (url.empty()) {
-    exchange->respond(lan_off());
-    return;
+    co_return lan_off();
   }
-  const auto answer = [exchange, url](const Result<home::AccessShown>& made) {
-    exchange->respond(
-        made ? ok({{"url", url + "/#/signin/" + home::token_of(made.value().grants.at(0))}})
-             : http::problem_of(made.error()));
-  };
-  context.library.manage(home, {.command = home::CreateInvitation{}, .in_lan = true}, answer);
+  const home::AccessQuestion invite{.command = home::CreateInvitation{}, .in_lan = true};
+  const auto made = co_await media::Library(context.library, home).manage(invite);
+  co_return ok({{"url", url + "/#/signin/" + home::token_of(made.grants.at(0))}});
+}
+
+http::ExchangePtr with_cors(const http::ExchangePtr& exchange, std::shared_ptr<void> owner = {}) {
+  return std::make_shared<AmendedExchange>(exchange, std::move(owner), allow_any_page);
+}
+
+void refuse_receiver(const http::ExchangePtr& exchange) {
+  with_cors(exchange)->respond(
+      http::problem(403, "capability_invalid", "This URL is over or was never given."));
+}
+
+/// The signature of `wanted` is right, but its login may have ended.
+Task<> serve_signed(http::EventLoop& loop, media::MediaSource& below, MediaRequest wanted,
+                    http::ExchangePtr exchange) {
+  const media::Library library(below, wanted.name.home);
+  const auto held = co_await library.manage({home::CheckGrant{wanted.name.login}}).result();
+  if (!held && held.error().code != ErrorCode::login_needed) {
+    co_return held.error();
+  }
+  if (!held || (held.value().grants.at(0).is_lan_only && !exchange->request().is_lan)) {
+    refuse_receiver(exchange);
+    co_return {};
+  }
+  exchange->mark_authenticated();
+  const auto source =
+      std::make_shared<media::GrantSource>(loop, below, library.home(), held.value().grants.at(0));
+  serve_media_request(loop, *source, wanted, with_cors(exchange, source));
+  co_return {};
 }
 
 }  // namespace
@@ -87,8 +112,8 @@ void add_wifi_routes(http::Router& router, const ApiContext& context, const Node
                exchange->respond(wifi_way(context, home, exchange->request()));
              });
   router.add({"POST", "/api/v1/wifi/invitation"},
-             [context, home](const auto& exchange, const auto& /*values*/) {
-               invite_to_wifi(context, home, exchange);
+             [context, home](const auto& /*exchange*/, const auto& /*values*/) {
+               return invite_to_wifi(context, home);
              });
 }
 
@@ -109,20 +134,15 @@ MediaUrls for_receiver(MediaUrls urls, const home::GrantId& login, const ItemId&
 
 void serve_receiver(http::EventLoop& loop, const ApiContext& context,
                     const http::ExchangePtr& exchange) {
-  const auto with_cors = [exchange](std::shared_ptr<void> owner) {
-    return std::make_shared<AmendedExchange>(exchange, std::move(owner), allow_any_page);
-  };
-  const auto over =
-      http::problem(403, "capability_invalid", "This URL is over or was never given.");
   if (exchange->request().method == "OPTIONS") {
-    with_cors(nullptr)->respond({.status = 204, .fields = {}, .body = {}});
+    with_cors(exchange)->respond({.status = 204, .fields = {}, .body = {}});
     return;
   }
   // At the public address, a stranger on another wifi could fetch the proof and pass it on.
   if (const auto& request = exchange->request();
       request.is_lan && request.path.starts_with(proof_path)) {
     const auto challenge = request.path.substr(proof_path.size());
-    with_cors(nullptr)->respond(ok({{"proof", context.capabilities.proof_of(challenge)}}));
+    with_cors(exchange)->respond(ok({{"proof", context.capabilities.proof_of(challenge)}}));
     return;
   }
   auto wanted = media_request(exchange->request(), receiver_path);
@@ -134,22 +154,10 @@ void serve_receiver(http::EventLoop& loop, const ApiContext& context,
   // With the login zero, a URL of the local API would pass.
   if (!wanted || !login || login->is_zero() ||
       !is_signed(context, *wanted, exchange->request().is_lan)) {
-    with_cors(nullptr)->respond(over);
+    refuse_receiver(exchange);
     return;
   }
-  const auto serve = [&loop, &below = context.library, asked = *wanted, exchange, with_cors,
-                      over](const Result<home::AccessShown>& held) {
-    if (!held || (held.value().grants.at(0).is_lan_only && !exchange->request().is_lan)) {
-      const bool is_over = held || held.error().code == ErrorCode::login_needed;
-      with_cors(nullptr)->respond(is_over ? over : http::problem_of(held.error()));
-      return;
-    }
-    exchange->mark_authenticated();
-    const auto source = std::make_shared<media::GrantSource>(loop, below, asked.name.home,
-                                                             held.value().grants.at(0));
-    serve_media_request(loop, *source, asked, with_cors(source));
-  };
-  context.library.manage(wanted->name.home, {home::CheckGrant{*login}}, serve);
+  http::serve(with_cors(exchange), serve_signed(loop, context.library, *wanted, exchange));
 }
 
 }  // namespace hearth::gateway

@@ -159,12 +159,9 @@ home::Rendition planned_for_h264(const home::Item& film, const home::Rendition& 
 
 Result<home::Rendition> rendition_named(std::string_view name, const http::Query& query,
                                         const home::Item& item) {
-  const auto format = format_named(name, query, item.kind);
-  if (!format) {
-    return format.error();
-  }
+  HEARTH_TRY_VALUE(format, format_named(name, query, item.kind));
   QueryReader in(query);
-  home::Rendition rendition{format.value()};
+  home::Rendition rendition{format};
   const auto size = in.number("size", 16, 4096);
   const auto track = in.number("track", 0, home::subtitles_max - 1);
   rendition.start_ms = in.number("startMs", 0, std::numeric_limits<std::uint32_t>::max());

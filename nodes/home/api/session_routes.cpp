@@ -12,11 +12,10 @@
 #include "nodes/home/api/digest_route.hpp"
 #include "nodes/home/api/item_json.hpp"
 #include "nodes/home/api/json_body.hpp"
-#include "nodes/home/api/library_arguments.hpp"
 
 #include <algorithm>
+#include <array>
 #include <fmt/format.h>
-#include <memory>
 #include <nlohmann/json.hpp>
 #include <utility>
 
@@ -26,7 +25,9 @@ namespace {
 
 using SessionJson = nlohmann::ordered_json;
 
-constexpr const char* session_path = "/api/v1/session";
+constexpr Millis grant_watch_period{1000};
+/// Reverse proxies give a request 60 s by default.
+constexpr Millis grant_watch_max{50'000};
 
 /// Browsers send a cookie to every port of a host, so two homes of one host need two names.
 std::string login_cookie_name(const http::Request& request, const NodeId& home) {
@@ -61,33 +62,13 @@ http::Response no_content() {
 Result<std::string> browser_name(const nlohmann::json& body) {
   auto name = trimmed_name(body.value("name", ""));
   name = name.empty() ? "Browser" : name;
-  const auto checked = check_new_name(name);
-  return checked ? Result<std::string>(std::move(name)) : checked.error();
+  HEARTH_TRY(check_new_name(name));
+  return name;
 }
 
-void finish_sign_in(const http::ExchangePtr& exchange, const Result<Verified>& verified,
-                    const DescribeLogin& describe) {
-  if (!verified && verified.error().code == ErrorCode::login_needed) {
-    exchange->respond(http::problem(401, "login_needed",
-                                    "This code has been used or has expired. Get a new one on a "
-                                    "device that is signed in, or with `hearth login invite`."));
-  } else if (!verified && verified.error().code == ErrorCode::limit_reached) {
-    exchange->respond(http::problem_of(
-        {ErrorCode::limit_reached, "Too many browsers are signed in. Revoke a login first."}));
-  } else if (!verified) {
-    exchange->respond(http::problem_of(verified.error()));
-  } else if (const auto& grants = verified.value().shown.grants; grants.empty()) {
-    exchange->respond(json_response(202, R"({"signedIn":false})"));
-  } else {
-    exchange->mark_authenticated();
-    exchange->respond(with_cookie(describe(verified.value()), exchange->request(),
-                                  verified.value().home, home::token_of(grants.front())));
-  }
-}
-
-Result<void> sign_in(CredentialCheck& check, const http::ExchangePtr& exchange,
-                     const DescribeLogin& describe) {
-  HEARTH_TRY_VALUE(body, json_body(exchange->request(), {{"invitation"}, {"request"}, {"name"}}));
+/// Returns nothing for a malformed credential.
+Result<std::optional<home::AccessCommand>> sign_in_question(const http::Request& request) {
+  HEARTH_TRY_VALUE(body, json_body(request, {{"invitation"}, {"request"}, {"name"}}));
   HEARTH_TRY_VALUE(name, browser_name(body));
   if (body.contains("invitation") == body.contains("request")) {
     return Error{ErrorCode::value_invalid, R"(the body needs either "invitation" or "request")"};
@@ -102,71 +83,68 @@ Result<void> sign_in(CredentialCheck& check, const http::ExchangePtr& exchange,
   } else if (token) {
     question = home::CollectApproval{token->grant, token->secret};
   }
-  check.ask(std::move(question), exchange->request(),
-            [exchange, describe](const Result<Verified>& verified) {
-              finish_sign_in(exchange, verified, describe);
-            });
-  return {};
+  return question;
 }
 
-Result<void> request_code(CredentialCheck& check, const http::ExchangePtr& exchange) {
-  HEARTH_TRY_VALUE(body, json_body(exchange->request(), {JsonMember{"name"}}));
-  HEARTH_TRY_VALUE(name, browser_name(body));
+Task<http::Response> sign_in(CredentialCheck& check, http::Exchange& exchange,
+                             const DescribeLogin& describe) {
+  const auto& request = exchange.request();
+  const auto question = co_await sign_in_question(request);
+  const auto checked = co_await verify_credential(check, question, request).result();
+  if (!checked && checked.error().code == ErrorCode::login_needed) {
+    co_return http::problem(401, "login_needed",
+                            "This code has been used or has expired. Get a new one on a "
+                            "device that is signed in, or with `hearth login invite`.");
+  }
+  if (!checked && checked.error().code == ErrorCode::limit_reached) {
+    co_return Error{ErrorCode::limit_reached,
+                    "Too many browsers are signed in. Revoke a login first."};
+  }
+  const auto login = co_await checked;
+  if (login.shown.grants.empty()) {
+    co_return json_response(202, R"({"signedIn":false})");
+  }
+  exchange.mark_authenticated();
+  co_return with_cookie(describe(login), request, login.home,
+                        home::token_of(login.shown.grants.front()));
+}
+
+Task<http::Response> request_code(CredentialCheck& check, const http::Request& request) {
+  const std::array members{JsonMember{"name"}};
+  const auto body = co_await json_body(request, members);
+  const auto name = co_await browser_name(body);
   const auto code = directory::draw_pairing_code();
-  const auto answer = [exchange, code](const Result<Verified>& verified) {
-    if (!verified) {
-      exchange->respond(http::problem_of(verified.error()));
-      return;
-    }
-    const auto& request = verified.value().shown.grants.at(0);
-    auto response = ok({{"code", code},
-                        {"request", home::token_of(request)},
-                        {"expiresAt", time_text(request.expires_at_ms)}});
-    response.status = 201;
-    exchange->respond(std::move(response));
-  };
-  check.ask(home::RequestApproval{code, name}, exchange->request(), answer);
-  return {};
+  const home::RequestApproval command{code, name};
+  const auto verified = co_await verify_credential(check, command, request);
+  const auto& made = verified.shown.grants.at(0);
+  auto response = ok({{"code", code},
+                      {"request", home::token_of(made)},
+                      {"expiresAt", time_text(made.expires_at_ms)}});
+  response.status = 201;
+  co_return response;
 }
 
 /// A browser erases what it has kept only on this word. It may have lost its cookie by now, so it
 /// names the login, whose id nobody can guess.
-void tell_revocation(CredentialCheck& check, const http::ExchangePtr& exchange) {
-  const auto body = json_body(exchange->request(), {JsonMember{"login"}});
+Task<http::Response> tell_revocation(CredentialCheck& check, const http::Request& request) {
+  const auto body = json_body(request, {JsonMember{"login"}});
   const auto login = body ? home::GrantId::parse(body.value().value("login", "")) : std::nullopt;
   if (!login) {
-    exchange->respond(
-        http::problem_of({ErrorCode::value_invalid, R"(the body needs the id of a "login")"}));
-    return;
+    co_return Error{ErrorCode::value_invalid, R"(the body needs the id of a "login")"};
   }
-  check.ask(home::CheckGrant{*login}, exchange->request(),
-            [exchange](const Result<Verified>& held) {
-              if (held || held.error().code == ErrorCode::login_needed ||
-                  held.error().code == ErrorCode::too_many_attempts) {
-                exchange->respond(ok({{"revoked", !held && home::is_revocation(held.error())}}));
-              } else {
-                exchange->respond(http::problem_of(held.error()));
-              }
-            });
+  const auto held = co_await verify_credential(check, home::CheckGrant{*login}, request).result();
+  if (!held && held.error().code != ErrorCode::login_needed &&
+      held.error().code != ErrorCode::too_many_attempts) {
+    co_return held.error();
+  }
+  co_return ok({{"revoked", !held && home::is_revocation(held.error())}});
 }
 
-/// GrantWatch is a long poll that ends as soon as its login or link does, or its person's folders
-/// change. Its timer or its question keeps it alive.
-struct GrantWatch {
-  static constexpr Millis check_period{1000};
-  /// Reverse proxies give a request 60 s by default.
-  static constexpr Millis wait_max{50'000};
-
-  http::EventLoop& loop;
-  media::MediaSource& library;
-  NodeId home;
-  home::GrantId grant;
-  std::string person = {};  ///< Empty: no folders are watched.
-  std::string scope = {};   ///< The digest of the person's folders that the browser knows.
-  std::function<void(bool has_ended, const std::string& scope)> end = {};
-  Instant deadline = http::EventLoop::now() + wait_max;
-  std::shared_ptr<void> timer = {};
-};
+Task<http::Response> sign_out(media::Library library, home::GrantId login,
+                              const http::Request& request) {
+  co_await library.manage({home::RevokeGrant{home::GrantKind::login, login}});
+  co_return with_cookie(no_content(), request, library.home(), "");
+}
 
 std::string scope_of(const std::string& person, const std::vector<home::Grant>& persons) {
   const auto found = std::ranges::find(persons, person, &home::Grant::name);
@@ -182,50 +160,14 @@ std::string scope_of(const std::string& person, const std::vector<home::Grant>& 
   return short_digest(text);
 }
 
-void check_grant_later(const std::shared_ptr<GrantWatch>& watch) {
-  const auto conclude = [watch](bool has_ended, const std::string& scope) {
-    if (has_ended || scope != watch->scope || http::EventLoop::now() >= watch->deadline) {
-      watch->end(has_ended, scope);
-    } else {
-      check_grant_later(watch);
-    }
-  };
-  const auto compare_folders = [watch, conclude](const Result<home::AccessShown>& persons) {
-    conclude(false, persons ? scope_of(watch->person, persons.value().grants) : watch->scope);
-  };
-  const auto answer = [watch, conclude, compare_folders](const Result<home::AccessShown>& held) {
-    if (held && !watch->person.empty()) {
-      watch->library.manage(watch->home, {home::ListGrants{home::GrantKind::person}},
-                            compare_folders);
-      return;
-    }
-    const auto code = held ? ErrorCode::none : held.error().code;
-    conclude(code == ErrorCode::login_needed || code == ErrorCode::item_gone, watch->scope);
-  };
-  watch->timer = watch->loop.after(GrantWatch::check_period, [watch, answer] {
-    const auto running = std::move(watch->timer);
-    watch->library.manage(watch->home, {home::CheckGrant{watch->grant}}, answer);
-  });
-}
-
-void begin_watch(GrantWatch wanted, const http::ExchangePtr& exchange) {
-  const auto watch = std::make_shared<GrantWatch>(std::move(wanted));
-  exchange->on_client_gone([weak = std::weak_ptr(watch)] {
-    if (const auto abandoned = weak.lock()) {
-      abandoned->deadline = {};
-      abandoned->timer.reset();
-    }
-  });
-  check_grant_later(watch);
-}
-
-/// The query of a GET of `path` that asks to wait.
-std::optional<http::Query> waiting_query(const http::Request& request, const std::string& path) {
-  auto query = request.path == path ? http::Query::parse(request.query) : std::nullopt;
-  return request.method == "GET" && query && query->find("wait") == "1" ? query : std::nullopt;
-}
-
 }  // namespace
+
+Task<Verified> verify_credential(CredentialCheck& check, std::optional<home::AccessCommand> command,
+                                 const http::Request& request) {
+  return Task<Verified>::of_reply([&](media::Reply<Verified> reply) {
+    check.ask(std::move(command), request, std::move(reply));
+  });
+}
 
 http::Response login_session(const http::Router& router, const NodeId& home,
                              const home::Grant& login, const RemotePlay* remote_play) {
@@ -274,64 +216,55 @@ void add_login_session_routes(http::Router& router, const ApiContext& context, c
     exchange->respond(with_cookie(login_session(router, home, login, context.remote_play), request,
                                   home, login_cookie(request, home).value_or("")));
   });
-  router.add({"DELETE", session_path}, [context, home, id = login.id](const auto& exchange,
-                                                                      const auto& /*values*/) {
-    context.library.manage(
-        home, {home::RevokeGrant{home::GrantKind::login, id}},
-        [exchange, home](const Result<home::AccessShown>& revoked) {
-          exchange->respond(revoked ? with_cookie(no_content(), exchange->request(), home, "")
-                                    : http::problem_of(revoked.error()));
-        });
-  });
+  router.add({"DELETE", session_path},
+             [context, home, id = login.id](const auto& exchange, const auto& /*values*/) {
+               return sign_out({context.library, home}, id, exchange->request());
+             });
 }
 
 void add_sign_in_routes(http::Router& router, CredentialCheck& check,
                         const DescribeLogin& describe) {
   router.add({"POST", session_path},
-             answering_errors([&check, describe](const auto& exchange, const auto& /*values*/) {
-               return sign_in(check, exchange, describe);
-             }));
+             [&check, describe](const auto& exchange, const auto& /*values*/) {
+               return sign_in(check, *exchange, describe);
+             });
   router.add({"POST", "/api/v1/session/requests"},
-             answering_errors([&check](const auto& exchange, const auto& /*values*/) {
-               return request_code(check, exchange);
-             }));
-  router.add(
-      {"POST", "/api/v1/session/revocation"},
-      [&check](const auto& exchange, const auto& /*values*/) { tell_revocation(check, exchange); });
+             [&check](const auto& exchange, const auto& /*values*/) {
+               return request_code(check, exchange->request());
+             });
+  router.add({"POST", "/api/v1/session/revocation"},
+             [&check](const auto& exchange, const auto& /*values*/) {
+               return tell_revocation(check, exchange->request());
+             });
 }
 
-bool watch_login(http::EventLoop& loop, media::MediaSource& library, const Verified& login,
-                 const http::ExchangePtr& exchange) {
-  const auto query = waiting_query(exchange->request(), session_path);
-  if (!query) {
-    return false;
-  }
-  const auto& grant = login.shown.grants.at(0);
-  const auto scope = query->find("scope");
-  const auto end = [exchange](bool has_ended, const std::string& now) {
-    SessionJson json{{"signedIn", !has_ended}};
-    if (!now.empty() && is_utf8(now)) {
-      json["scope"] = now;
+std::optional<http::Query> waiting_query(const http::Request& request, const std::string& path) {
+  auto query = request.path == path ? http::Query::parse(request.query) : std::nullopt;
+  return request.method == "GET" && query && query->find("wait") == "1" ? query : std::nullopt;
+}
+
+Task<http::Response> watch_grant(http::EventLoop& loop, media::Library library, home::Grant grant,
+                                 std::optional<std::string> scope) {
+  const auto deadline = http::EventLoop::now() + grant_watch_max;
+  const auto known = scope.value_or("");
+  auto current = known;
+  bool has_ended = false;
+  while (!has_ended && current == known && http::EventLoop::now() < deadline) {
+    co_await Task<>::after(loop, grant_watch_period);
+    const auto held = co_await library.manage({home::CheckGrant{grant.id}}).result();
+    const auto code = held ? ErrorCode::none : held.error().code;
+    has_ended = code == ErrorCode::login_needed || code == ErrorCode::item_gone;
+    if (held && scope && !grant.person.empty()) {
+      const auto persons =
+          co_await library.manage({home::ListGrants{home::GrantKind::person}}).result();
+      current = persons ? scope_of(grant.person, persons.value().grants) : known;
     }
-    exchange->respond(ok(json));
-  };
-  begin_watch(
-      {loop, library, login.home, grant.id, scope ? grant.person : "", scope.value_or(""), end},
-      exchange);
-  return true;
-}
-
-bool watch_link(http::EventLoop& loop, media::MediaSource& library, const Verified& link,
-                const http::ExchangePtr& exchange, const std::function<void()>& then) {
-  const auto& request = exchange->request();
-  if (link.shown.grants.empty() || !waiting_query(request, request.path)) {
-    return false;
   }
-  exchange->mark_authenticated();
-  begin_watch({loop, library, link.home, link.shown.grants.front().id, "", "",
-               [then](bool /*has_ended*/, const std::string& /*scope*/) { then(); }},
-              exchange);
-  return true;
+  SessionJson json{{"signedIn", !has_ended}};
+  if (!current.empty() && is_utf8(current)) {
+    json["scope"] = current;
+  }
+  co_return ok(json);
 }
 
 std::optional<std::string> login_cookie(const http::Request& request, const NodeId& home) {

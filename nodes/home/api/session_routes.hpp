@@ -1,15 +1,23 @@
 #pragma once
 // /api/v1/session: who is signed in, signing in and signing out.
 
+#include "nodes/common/http/uri.hpp"
 #include "nodes/home/api/api.hpp"
 #include "nodes/home/auth/access.hpp"
 #include "nodes/home/auth/credential_check.hpp"
+#include "nodes/home/media/library.hpp"
 
 #include <functional>
 #include <optional>
 #include <string>
 
 namespace hearth::gateway {
+
+inline constexpr const char* session_path = "/api/v1/session";
+
+/// `CredentialCheck::ask` as a task.
+Task<Verified> verify_credential(CredentialCheck& check, std::optional<home::AccessCommand> command,
+                                 const http::Request& request);
 
 /// For the holder of the local token. `access` must outlive the router.
 void add_local_session_routes(http::Router& router, const Access& access, bool is_home);
@@ -29,16 +37,15 @@ using DescribeLogin = std::function<http::Response(const Verified&)>;
 void add_sign_in_routes(http::Router& router, CredentialCheck& check,
                         const DescribeLogin& describe);
 
-/// Takes GET /api/v1/session?wait=1, and answers when the login ends, when its person's folders
-/// differ from the parameter `scope`, or else after 50 s. Returns false for any other request.
-/// `library` is the home's own, and is not bound to the login.
-[[nodiscard]] bool watch_login(http::EventLoop& loop, media::MediaSource& library,
-                               const Verified& login, const http::ExchangePtr& exchange);
+/// Returns the query of a GET of `path` that has wait=1, and nothing for any other request.
+[[nodiscard]] std::optional<http::Query> waiting_query(const http::Request& request,
+                                                       const std::string& path);
 
-/// Likewise for GET /api/v1/shared/TOKEN?wait=1, which `then` answers when the wait is over.
-[[nodiscard]] bool watch_link(http::EventLoop& loop, media::MediaSource& library,
-                              const Verified& link, const http::ExchangePtr& exchange,
-                              const std::function<void()>& then);
+/// A long poll that gives the answer to GET /api/v1/session?wait=1. It ends when the login or link
+/// does, when the digest of its person's folders differs from a given `scope`, or else after 50 s.
+/// `library` is the home's own, and is not bound to `grant`.
+Task<http::Response> watch_grant(http::EventLoop& loop, media::Library library, home::Grant grant,
+                                 std::optional<std::string> scope = {});
 
 /// Returns the value of the request's login cookie. At a LAN address, it is the one for `home`.
 [[nodiscard]] std::optional<std::string> login_cookie(const http::Request& request,
