@@ -4,7 +4,6 @@
 #include "messages/base/text.hpp"
 #include "messages/home/access_messages.hpp"
 #include "messages/home/views.hpp"
-#include "nodes/common/http/problem.hpp"
 #include "nodes/common/http/text.hpp"
 #include "nodes/home/api/page_arguments.hpp"
 
@@ -139,16 +138,6 @@ Result<std::vector<home::SortKey>> sort_keys_of(std::string_view text) {
     keys.push_back({static_cast<home::SortField>(field - sort_names.begin()), is_descending});
   }
   return keys;
-}
-
-http::RouteHandler answering_errors(
-    std::function<Result<void>(const http::ExchangePtr&, const http::PathValues&)> handler) {
-  return [handle = std::move(handler)](const http::ExchangePtr& exchange,
-                                       const http::PathValues& values) {
-    if (const auto handled = handle(exchange, values); !handled) {
-      exchange->respond(http::problem_of(handled.error()));
-    }
-  };
 }
 
 Result<NodeId> home_of(const http::PathValues& values) {

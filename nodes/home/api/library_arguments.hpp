@@ -7,7 +7,6 @@
 #include "nodes/common/http/uri.hpp"
 
 #include <cstdint>
-#include <functional>
 #include <nlohmann/json_fwd.hpp>
 #include <optional>
 #include <string>
@@ -15,10 +14,6 @@
 #include <vector>
 
 namespace hearth::gateway {
-
-/// Wraps a handler that either responds itself or returns an error, which is sent as a problem.
-[[nodiscard]] http::RouteHandler answering_errors(
-    std::function<Result<void>(const http::ExchangePtr&, const http::PathValues&)> handler);
 
 /// Error: `home_unknown`.
 [[nodiscard]] Result<NodeId> home_of(const http::PathValues& values);
