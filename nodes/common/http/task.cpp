@@ -82,4 +82,19 @@ void TaskFrame::start_timer(http::EventLoop& loop, Millis delay, std::function<v
   timers_.push_back(loop.after(delay, std::move(expire)));
 }
 
+void TaskFrame::check_after(http::EventLoop& loop, Millis delay,
+                            std::function<Result<void>()> check) {
+  start_timer(loop, delay, [this, judge = std::move(check)] {
+    if (const auto judged = state == State::waiting ? judge() : Result<void>(); !judged) {
+      error = judged.error();
+      end(State::failed);
+    }
+  });
+}
+
+void TaskScope::add(TaskFrame& frame) {
+  std::erase_if(links_, [](const auto& link) { return *link->frame == nullptr; });
+  links_.push_back(std::make_unique<TaskFrame::Link>(frame.weak()));
+}
+
 }  // namespace hearth

@@ -64,6 +64,7 @@ class TaskFrame {
   /// The pointer in it becomes null when the frame is destroyed.
   [[nodiscard]] const std::shared_ptr<TaskFrame*>& weak();
   void start_timer(http::EventLoop& loop, Millis delay, std::function<void()> expire);
+  void check_after(http::EventLoop& loop, Millis delay, std::function<Result<void>()> check);
 
   std::coroutine_handle<> coroutine;
   State state = State::running;
@@ -103,6 +104,7 @@ class [[nodiscard]] Task {
   struct Attempt;
   template <class>
   friend class Task;
+  friend class TaskScope;
 
  public:
   class Promise;
@@ -152,6 +154,14 @@ class [[nodiscard]] Task {
   Task within(http::EventLoop& loop, Millis delay, Error error) && {
     if (is_pending()) {
       frame_->start_timer(loop, delay, [end = reply(), late = std::move(error)] { end(late); });
+    }
+    return std::move(*this);
+  }
+
+  /// Calls `check` if the task is still pending after `delay`. An error of it ends the task.
+  Task checked_after(http::EventLoop& loop, Millis delay, std::function<Result<void>()> check) && {
+    if (is_pending()) {
+      frame_->check_after(loop, delay, std::move(check));
     }
     return std::move(*this);
   }
@@ -279,6 +289,26 @@ class Task<T>::Promise final : public TaskFrame {
   }
 
   std::optional<std::conditional_t<std::is_void_v<T>, std::monostate, T>> value;
+};
+
+/// TaskScope is for an object that may be destroyed while detached tasks use it. Destroying the
+/// scope ends its tasks and those who wait for them, without running them. None of its tasks may
+/// destroy it.
+class TaskScope {
+ public:
+  /// Pass the result straight on to `detach`, `then` or `http::serve`.
+  template <class T>
+  Task<T> bind(Task<T> task) {
+    if (task.is_pending()) {
+      add(*task.frame_);
+    }
+    return task;
+  }
+
+ private:
+  void add(TaskFrame& frame);
+
+  std::vector<std::unique_ptr<TaskFrame::Link>> links_;
 };
 
 /// Calls `start` with each index below `count`, and gives the values of its tasks in that order. At

@@ -147,6 +147,34 @@ TEST_F(Tasks, ADeadlineEndsATaskAndALateReplyIsIgnored) {
   EXPECT_EQ(held_.use_count(), 1);
 }
 
+TEST_F(Tasks, OnlyACheckThatFailsEndsATask) {
+  EventLoop loop;
+  std::promise<Error> late;
+  watch(add_answers(questions_, 1).checked_after(loop, Millis{1}, [] { return Result<void>(); }));
+  add_answers(questions_, 1)
+      .checked_after(loop, Millis{20}, [] { return Result<void>(refused); })
+      .then([&late](const Result<int>& given) { late.set_value(given.error()); });
+  loop.start();
+  EXPECT_EQ(late.get_future().get(), refused);
+  loop.stop();
+  questions_.take()(7);
+  EXPECT_EQ(outcome_.value().value(), 7);
+}
+
+TEST_F(Tasks, AScopeThatEndsFreesItsTasksWithoutRunningThem) {
+  {
+    TaskScope scope;
+    watch(scope.bind(add_answers(questions_, 1, held_)));
+    scope.bind(add_answers(questions_, 1, held_)).detach();
+    EXPECT_EQ(held_.use_count(), 3);
+  }
+  EXPECT_EQ(held_.use_count(), 1);
+  questions_.take()(1);
+  questions_.take()(1);
+  EXPECT_EQ(*held_, -1);
+  EXPECT_FALSE(outcome_.has_value());
+}
+
 TEST_F(Tasks, ALoopThatEndsFreesWhoWaitsForItsTimers) {
   const auto rest = [](EventLoop& loop, std::shared_ptr<int> held) -> Task<> {
     co_await Task<>::after(loop, Millis{3'600'000});
