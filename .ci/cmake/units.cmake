@@ -18,7 +18,7 @@ hearth_unit(changes actors/library/changes/ "actors/library/marks/(personal|even
   actors/library/lists/film_marks)
 hearth_unit(jellyfin nodes/home/jellyfin/ nodes/home/api/personal_ nodes/home/api/transfer_)
 hearth_unit(subsonic nodes/home/subsonic/ "nodes/home/gateway/(session_source|stream_fetcher)"
-  "nodes/home/dlna/(content_directory|page_cache|tag_update|timed_source)")
+  "nodes/home/dlna/(content_directory|tag_update)")
 hearth_unit(indexes actors/library/indexes/ actors/library/marks/ actors/library/works/)
 hearth_unit(lists actors/library/smart/ actors/library/lists/ actors/library/links/)
 hearth_unit(gateway nodes/home/gateway/ nodes/home/https/ nodes/home/api/page/)

@@ -15,7 +15,7 @@ hearth_layer(node_dlna FOLDER nodes/home/dlna
     tree_search.cpp
     content_directory.cpp m3u_lists.cpp media_server.cpp media_transfers.cpp service_control.cpp
     subscriptions.cpp tag_update.cpp
-    lan_listeners.cpp library_access.cpp timed_source.cpp
+    lan_listeners.cpp library_access.cpp
     approved_networks.cpp household.cpp permanent_server.cpp profile_check.cpp
   HEADERS glib_thread.hpp lan_interface.hpp media_server.hpp
     approved_networks.hpp household.hpp permanent_server.hpp profile_check.hpp
@@ -24,7 +24,7 @@ hearth_layer(node_dlna FOLDER nodes/home/dlna
     event_delivery.hpp home_list.hpp lan_listeners.hpp library_access.hpp m3u_lists.hpp
     media_transfers.hpp object_tree.hpp page_cache.hpp profile_file.hpp resource.hpp
     search_criteria.hpp service_control.hpp services.hpp soap.hpp sort_criteria.hpp
-    ssdp_announcer.hpp subscriptions.hpp timed_source.hpp tree_search.hpp url_signer.hpp
+    ssdp_announcer.hpp subscriptions.hpp tree_search.hpp url_signer.hpp
     tag_update.hpp wire_text.hpp
   PUBLIC hearth::node_http hearth::node_media
   PRIVATE hearth::input hearth::node_support fmt::fmt PkgConfig::DLNA_LIBRARIES

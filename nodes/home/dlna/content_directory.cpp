@@ -6,7 +6,6 @@
 #include "nodes/home/dlna/sort_criteria.hpp"
 #include "nodes/home/dlna/tag_update.hpp"
 #include "nodes/home/dlna/wire_text.hpp"
-#include "nodes/home/media/reply_deadline.hpp"
 
 #include <algorithm>
 #include <cstdint>
@@ -60,7 +59,6 @@ std::size_t add_fragments(const DidlWriter& writer, const ObjectId& container, c
 
 /// One Browse or Search in progress.
 struct ContentDirectory::Job {
-  http::ExchangePtr exchange;  ///< Null once it is answered.
   DidlWriter writer;
   Span span;
   std::vector<home::SortKey> sort;
@@ -68,28 +66,16 @@ struct ContentDirectory::Job {
   std::optional<SearchCriteria> criteria = {};  ///< Only a Search has them.
   ObjectId id = {};
 
-  void respond(http::Response response) {
-    if (exchange) {
-      std::exchange(exchange, nullptr)->respond(std::move(response));
-    }
-  }
-
-  /// Answers with the fault of `result`, if it has one.
-  template <class Value>
-  bool survives(const Result<Value>& result) {
-    if (result) {
-      return true;
-    }
-    const auto unknown = criteria ? UpnpError::no_such_container : UpnpError::no_such_object;
+  [[nodiscard]] http::Response fault_of(const Error& error) const {
     // A home refuses the children of a file as an invalid value.
-    const bool is_file = !id.path.empty() && result.error().code == ErrorCode::value_invalid;
-    respond(is_file ? soap_fault(UpnpError::no_such_container, "This object is no container.")
-                    : soap_fault(result.error(), unknown));
-    return false;
+    if (!id.path.empty() && error.code == ErrorCode::value_invalid) {
+      return soap_fault(UpnpError::no_such_container, "This object is no container.");
+    }
+    return soap_fault(error, criteria ? UpnpError::no_such_container : UpnpError::no_such_object);
   }
 };
 
-void ContentDirectory::list(const DeviceRequest& request, const SoapCall& call) {
+Task<http::Response> ContentDirectory::list(const DeviceRequest& request, const SoapCall& call) {
   const bool is_search = call.action == "Search";
   // An Xbox 360 browses with ContainerID.
   const auto target =
@@ -97,161 +83,123 @@ void ContentDirectory::list(const DeviceRequest& request, const SoapCall& call) 
   const auto flag = is_search ? "BrowseDirectChildren" : call.argument("BrowseFlag");
   const auto span = span_of(call);
   if (target.empty() || !span || (flag != "BrowseDirectChildren" && flag != "BrowseMetadata")) {
-    request.exchange->respond(
-        soap_fault(UpnpError::invalid_arguments,
-                   "The id, BrowseFlag, StartingIndex or RequestedCount is missing or invalid."));
-    return;
+    co_return soap_fault(
+        UpnpError::invalid_arguments,
+        "The id, BrowseFlag, StartingIndex or RequestedCount is missing or invalid.");
   }
   const auto sort = parse_sort(request.profile.ignores_sort ? "" : call.argument("SortCriteria"));
   if (!sort) {
-    request.exchange->respond(
-        soap_fault(UpnpError::invalid_sort, fmt::format("Sort by: {}", sort_capabilities())));
-    return;
+    co_return soap_fault(UpnpError::invalid_sort, fmt::format("Sort by: {}", sort_capabilities()));
   }
-  const auto job = std::make_shared<Job>(
-      Job{request.exchange,
-          DidlWriter(signer_, request.profile, request.base_url, call.argument("Filter")), *span,
-          *sort, flag == "BrowseMetadata"});
+  Job job{DidlWriter(signer_, request.profile, request.base_url, call.argument("Filter")), *span,
+          *sort, flag == "BrowseMetadata"};
   if (is_search) {
     const auto criteria = SearchCriteria::parse(call.argument("SearchCriteria"));
     if (!criteria) {
-      job->respond(soap_fault(UpnpError::invalid_search, criteria.error().detail));
-      return;
+      co_return soap_fault(UpnpError::invalid_search, criteria.error().detail);
     }
-    job->criteria = criteria.value();
+    job.criteria = criteria.value();
   }
   const auto began = http::EventLoop::now();
-  library_.homes().get([this, job, target](const Result<Homes>& homes) {
-    if (!job->survives(homes)) {
-      return;
-    }
-    if (const auto id = ObjectId::parse(target, homes.value()); job->survives(id)) {
-      job->id = id.value();
-      job->criteria ? search(job, homes.value()) : browse(job, homes.value());
-    }
-  });
-  if (job->exchange && job->id.home.is_zero()) {
-    limit_silence(job, began);
+  auto work = run(job, target);
+  if (job.id.home.is_zero()) {
+    // The wait for the list of homes and that for the home's first answer share one deadline.
+    work = std::move(work).checked_after(library_.loop(), media::interactive_deadline, [&] {
+      return library_.cache().has_answered(job.id.home, began) ? Result<void>()
+                                                               : media::silent_home_error();
+    });
   }
+  auto response = co_await std::move(work).result();
+  co_return response ? std::move(response.value()) : job.fault_of(response.error());
 }
 
-/// The wait for the list of homes and that for the home's first answer share one deadline.
-void ContentDirectory::limit_silence(const JobPtr& job, Instant began) {
-  const auto expire = [this, began, weak = std::weak_ptr(job)] {
-    if (const auto open = weak.lock();
-        open && !library_.cache().has_answered(open->id.home, began)) {
-      open->respond(soap_fault(media::silent_home_error()));
-    }
-  };
-  library_.source().defer(expire, media::interactive_deadline);
-}
-
-void ContentDirectory::search(const JobPtr& job, const Homes& homes) {
-  TreeQuery query{{job->id}, *job->criteria, job->sort, job->span};
-  if (job->id.home.is_zero()) {
+Task<http::Response> ContentDirectory::run(Job& job, const std::string& target) {
+  const auto homes = co_await library_.homes().get();
+  job.id = co_await ObjectId::parse(target, homes);
+  if (!job.criteria) {
+    co_return co_await browse(job, homes);
+  }
+  TreeQuery query{{job.id}, *job.criteria, job.sort, job.span};
+  if (job.id.home.is_zero()) {
     query.containers = searchable_homes(homes);
   }
-  narrow_to_ids(query, job->id, homes);
-  run_query(job, std::move(query));
+  narrow_to_ids(query, job.id, homes);
+  co_return answer(job, co_await search_tree(library_, std::move(query)));
 }
 
-void ContentDirectory::run_query(const JobPtr& job, TreeQuery query) {
-  search_tree(library_.source(), library_.cache(), std::move(query),
-              [this, job](const Result<Listing>& listing) {
-                if (job->survives(listing)) {
-                  answer(*job, listing.value());
-                }
-              });
-}
-
-void ContentDirectory::browse(const JobPtr& job, const Homes& homes) {
-  if (job->wants_metadata) {
-    job->span = {0, 1};
-    job->id.path.empty() ? describe_sections(job, {job->id}, homes) : describe_item(job);
-    return;
+Task<http::Response> ContentDirectory::browse(Job& job, const Homes& homes) {
+  if (job.wants_metadata && job.id.path.empty()) {
+    job.span = {0, 1};
+    co_return co_await describe_sections(job, std::vector(1, job.id), homes);
   }
-  auto text = job->id.text();
+  if (job.wants_metadata) {
+    const auto item = co_await library_.show(job.id.home, job.id.item());
+    co_return answer(job, {job.writer.object(job.id, item)}, 1);
+  }
+  auto text = job.id.text();
   std::erase(browsed_, text);
   browsed_.push_back(std::move(text));
   if (browsed_.size() > browsed_containers_max) {
     browsed_.pop_front();
   }
-  job->id.is_menu() ? describe_sections(job, job->id.menu_entries(homes, shows_personal_), homes)
-                    : browse_list(job);
+  if (job.id.is_menu()) {
+    co_return co_await describe_sections(job, job.id.menu_entries(homes, shows_personal_), homes);
+  }
+  co_return answer(job, co_await browse_list(job));
 }
 
-void ContentDirectory::browse_list(const JobPtr& job) {
-  if (job->id.section_name == "videos" && job->id.path.empty()) {
-    run_query(job, {{job->id}, SearchCriteria::parse("").value(), job->sort, job->span});
-    return;
+Task<Listing> ContentDirectory::browse_list(Job& job) {
+  if (job.id.section_name == "videos" && job.id.path.empty()) {
+    TreeQuery query{{job.id}, SearchCriteria::parse("").value(), job.sort, job.span};
+    co_return co_await search_tree(library_, std::move(query));
   }
-  if (job->id.section_name == "series" && !job->id.path.empty()) {
-    job->sort.clear();  // A TV asks for titles in the order of the alphabet.
+  if (job.id.section_name == "series" && !job.id.path.empty()) {
+    job.sort.clear();  // A TV asks for titles in the order of the alphabet.
   }
-  if (job->id.may_be_playlist()) {  // It is read from its start, to number the repeats.
-    run_query(job, {.criteria = SearchCriteria::parse("").value(),
-                    .sort = job->sort,
-                    .span = job->span,
-                    .parents = {job->id},
-                    .is_browse = true});
-    return;
+  if (job.id.may_be_playlist()) {  // It is read from its start, to number the repeats.
+    TreeQuery query{.criteria = SearchCriteria::parse("").value(),
+                    .sort = job.sort,
+                    .span = job.span,
+                    .parents = {job.id},
+                    .is_browse = true};
+    co_return co_await search_tree(library_, std::move(query));
   }
-  library_.cache().read({job->id.home, job->id.item(), job->sort}, job->span,
-                        [this, job](const Result<Window>& window) {
-                          if (job->survives(window)) {
-                            Listing listing{{}, window.value().total};
-                            for (const auto& run : window.value().runs) {
-                              listing.runs.emplace_back(job->id, run);
-                            }
-                            answer(*job, listing);
-                          }
-                        });
+  ListQuery query{job.id.home, job.id.item(), job.sort};
+  const auto window = co_await library_.cache().read(std::move(query), job.span);
+  Listing listing{{}, window.total};
+  for (const auto& each : window.runs) {
+    listing.runs.emplace_back(job.id, each);
+  }
+  co_return listing;
 }
 
-void ContentDirectory::describe_item(const JobPtr& job) {
-  library_.source().show(job->id.home, job->id.item(), [this, job](const Result<home::Item>& item) {
-    if (job->survives(item)) {
-      answer(*job, {job->writer.object(job->id, item.value())}, 1);
-    }
-  });
-}
-
-void ContentDirectory::describe_sections(const JobPtr& job, const std::vector<ObjectId>& ids,
-                                         const Homes& homes) {
-  if (ids.empty()) {
-    answer(*job, {}, 0);
-  }
-  // The fragments arrive in any order. Their keys are the sort text and the place in the menu.
-  const auto ready = std::make_shared<std::map<std::pair<std::string, std::size_t>, std::string>>();
+Task<http::Response> ContentDirectory::describe_sections(const Job& job, std::vector<ObjectId> ids,
+                                                         const Homes& homes) {
+  const auto count = [&](std::size_t place) { return count_children(ids[place], homes); };
+  const auto counts = co_await all<std::uint32_t>(ids.size(), count);
+  std::multimap<std::string, std::string> sorted;  // Equal keys keep the order of the menu.
   for (std::size_t place = 0; place < ids.size(); ++place) {
-    const auto& id = ids[place];
-    const auto on_count = [this, job, ready, id, place, total = ids.size(),
-                           title = title_of(id, homes)](const Result<Window>& children) {
-      if (!job->survives(children)) {
-        return;
-      }
-      home::Item item;
-      item.title = title;
-      item.context.child_count = children.value().total;
-      (*ready)[{sort_text(item, job->sort), place}] = job->writer.object(id, item);
-      if (ready->size() < total) {
-        return;
-      }
-      std::vector<std::string_view> fragments;
-      auto entry =
-          std::next(ready->begin(), std::min(job->span.start, static_cast<std::uint32_t>(total)));
-      for (; entry != ready->end() && fragments.size() < job->span.count; ++entry) {
-        fragments.emplace_back(entry->second);
-      }
-      answer(*job, std::move(fragments), total);
-    };
-    if (id.is_menu()) {
-      on_count(
-          Window{{}, static_cast<std::uint32_t>(id.menu_entries(homes, shows_personal_).size())});
-    } else {
-      library_.cache().read({id.home, id.item()}, {}, on_count);
-    }
+    home::Item item;
+    item.title = title_of(ids[place], homes);
+    item.context.child_count = counts[place];
+    sorted.emplace(sort_text(item, job.sort), job.writer.object(ids[place], item));
   }
+  std::vector<std::string_view> fragments;
+  auto entry =
+      std::next(sorted.begin(), std::min(job.span.start, static_cast<std::uint32_t>(ids.size())));
+  for (; entry != sorted.end() && fragments.size() < job.span.count; ++entry) {
+    fragments.emplace_back(entry->second);
+  }
+  co_return answer(job, std::move(fragments), ids.size());
+}
+
+Task<std::uint32_t> ContentDirectory::count_children(const ObjectId& id, const Homes& homes) {
+  if (id.is_menu()) {
+    co_return static_cast<std::uint32_t>(id.menu_entries(homes, shows_personal_).size());
+  }
+  ListQuery query{id.home, id.item()};
+  const auto children = co_await library_.cache().read(std::move(query), {});
+  co_return children.total;
 }
 
 std::string ContentDirectory::title_of(const ObjectId& id, const Homes& homes) const {
@@ -267,13 +215,13 @@ std::string ContentDirectory::title_of(const ObjectId& id, const Homes& homes) c
   return name_;
 }
 
-void ContentDirectory::answer(Job& job, const Listing& listing) {
+http::Response ContentDirectory::answer(const Job& job, const Listing& listing) {
   std::vector<std::string_view> fragments;
   std::size_t bytes = 0;
   for (const auto& [container, run] : listing.runs) {
     bytes += bytes < answer_bytes_max ? add_fragments(job.writer, container, run, fragments) : 0;
   }
-  answer(job, std::move(fragments), listing.total);
+  auto response = answer(job, std::move(fragments), listing.total);
   for (const auto& [container, run] : listing.runs) {
     if (run.page->fragments.size() > page_styles_max) {
       run.page->fragments.clear();
@@ -281,10 +229,11 @@ void ContentDirectory::answer(Job& job, const Listing& listing) {
     }
   }
   library_.cache().trim();
+  return response;
 }
 
-void ContentDirectory::answer(Job& job, std::vector<std::string_view> fragments,
-                              std::size_t total) const {
+http::Response ContentDirectory::answer(const Job& job, std::vector<std::string_view> fragments,
+                                        std::size_t total) const {
   const auto start = fmt::format("<Result>{}", markup_escaped(didl_start));
   const auto end = fmt::format(
       "{}</Result><NumberReturned>{}</NumberReturned><TotalMatches>{}</TotalMatches>"
@@ -292,55 +241,42 @@ void ContentDirectory::answer(Job& job, std::vector<std::string_view> fragments,
       markup_escaped(didl_end), fragments.size(), total, library_.update_id());
   fragments.emplace(fragments.begin(), start);
   fragments.emplace_back(end);
-  job.respond(soap_response(directory_service.type, job.criteria ? "Search" : "Browse", fragments));
+  return soap_response(directory_service.type, job.criteria ? "Search" : "Browse", fragments);
 }
 
-void ContentDirectory::set_bookmark(const DeviceRequest& request, const SoapCall& call) {
+Task<http::Response> ContentDirectory::set_bookmark(const DeviceRequest& request,
+                                                    const SoapCall& call) {
   const auto position = parse_number(call.argument("PosSecond"));
   if (!position || *position > UINT32_MAX) {
-    request.exchange->respond(
-        soap_fault(UpnpError::invalid_arguments, "PosSecond must be a number."));
-    return;
+    co_return soap_fault(UpnpError::invalid_arguments, "PosSecond must be a number.");
   }
   // Newer TVs count milliseconds, and one that its owner has renamed matches no such profile.
   constexpr std::uint64_t film_seconds_max = std::uint64_t{6} * 3600;
   const bool is_in_ms = request.profile.bookmarks_in_ms || *position > film_seconds_max;
-  record(request, call, {home::SetPosition{.position_ms = *position * (is_in_ms ? 1 : 1000)}});
+  home::PersonalChange change{home::SetPosition{.position_ms = *position * (is_in_ms ? 1 : 1000)}};
+  co_return co_await record(call, std::move(change));
 }
 
-void ContentDirectory::update_object(const DeviceRequest& request, const SoapCall& call) {
-  if (const auto change = change_of_tags(call.argument("NewTagValue"))) {
-    record(request, call, *change);
-  } else {
-    request.exchange->respond(soap_fault(
-        UpnpError::read_only_tag, "Only a playback position and a play count can be changed."));
+Task<http::Response> ContentDirectory::update_object(const SoapCall& call) {
+  const auto change = change_of_tags(call.argument("NewTagValue"));
+  if (!change) {
+    co_return soap_fault(UpnpError::read_only_tag,
+                         "Only a playback position and a play count can be changed.");
   }
+  co_return co_await record(call, *change);
 }
 
-void ContentDirectory::record(const DeviceRequest& request, const SoapCall& call,
-                              const home::PersonalChange& wanted) {
-  library_.homes().get(
-      [this, exchange = request.exchange, call, wanted](const Result<Homes>& homes) {
-        if (!homes) {
-          exchange->respond(soap_fault(homes.error()));
-          return;
-        }
-        // Kodi ends the id with a slash.
-        const auto target = call.argument("ObjectID");
-        const auto id = ObjectId::parse(split(target, '/').front(), homes.value());
-        if (!id) {
-          exchange->respond(soap_fault(id.error()));
-          return;
-        }
-        auto change = wanted;
-        change.set_target(id.value().path.empty() ? ItemId{} : id.value().item());
-        library_.source().record(
-            id.value().home, change, [this, exchange, action = call.action](const auto& saved) {
-              library_.cache().clear();
-              exchange->respond(saved ? soap_response(directory_service.type, action, {})
-                                      : soap_fault(saved.error()));
-            });
-      });
+Task<http::Response> ContentDirectory::record(const SoapCall& call, home::PersonalChange change) {
+  const auto homes = co_await library_.homes().get();
+  // Kodi ends the id with a slash.
+  const auto target = call.argument("ObjectID");
+  const auto id = co_await ObjectId::parse(split(target, '/').front(), homes);
+  change.set_target(id.path.empty() ? ItemId{} : id.item());
+  auto saving = library_.of(id.home).record(std::move(change));
+  const auto saved = co_await media::with_deadline(library_.loop(), std::move(saving)).result();
+  library_.cache().clear();
+  co_await saved;
+  co_return soap_response(directory_service.type, call.action, {});
 }
 
 std::string ContentDirectory::container_updates() const {

@@ -7,8 +7,8 @@
 #include "nodes/home/dlna/url_signer.hpp"
 
 #include <cstddef>
+#include <cstdint>
 #include <deque>
-#include <memory>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -16,7 +16,8 @@
 
 namespace hearth::dlna {
 
-/// ContentDirectory answers the actions that need the library.
+/// ContentDirectory answers the actions that need the library. Their arguments must outlive their
+/// tasks, and their errors are for `soap_fault`.
 class ContentDirectory {
  public:
   ContentDirectory(LibraryAccess& library, const UrlSigner& signer, std::string name,
@@ -27,11 +28,11 @@ class ContentDirectory {
         shows_personal_(shows_personal) {}
 
   /// Answers Browse and Search.
-  void list(const DeviceRequest& request, const SoapCall& call);
+  Task<http::Response> list(const DeviceRequest& request, const SoapCall& call);
   /// Answers Samsung's X_SetBookmark.
-  void set_bookmark(const DeviceRequest& request, const SoapCall& call);
+  Task<http::Response> set_bookmark(const DeviceRequest& request, const SoapCall& call);
   /// Answers UpdateObject, by which Kodi saves positions and watched marks.
-  void update_object(const DeviceRequest& request, const SoapCall& call);
+  Task<http::Response> update_object(const SoapCall& call);
 
   /// The value of ContainerUpdateIDs. A home does not tell what has changed, so it names the
   /// containers that were browsed last.
@@ -39,20 +40,18 @@ class ContentDirectory {
 
  private:
   struct Job;
-  using JobPtr = std::shared_ptr<Job>;
 
-  void record(const DeviceRequest& request, const SoapCall& call,
-              const home::PersonalChange& wanted);
-  void limit_silence(const JobPtr& job, Instant began);
-  void run_query(const JobPtr& job, TreeQuery query);
-  void search(const JobPtr& job, const Homes& homes);
-  void browse(const JobPtr& job, const Homes& homes);
-  void browse_list(const JobPtr& job);
-  void describe_item(const JobPtr& job);
-  void describe_sections(const JobPtr& job, const std::vector<ObjectId>& ids, const Homes& homes);
+  Task<http::Response> record(const SoapCall& call, home::PersonalChange change);
+  Task<http::Response> run(Job& job, const std::string& target);
+  Task<http::Response> browse(Job& job, const Homes& homes);
+  Task<Listing> browse_list(Job& job);
+  Task<http::Response> describe_sections(const Job& job, std::vector<ObjectId> ids,
+                                         const Homes& homes);
+  Task<std::uint32_t> count_children(const ObjectId& id, const Homes& homes);
   [[nodiscard]] std::string title_of(const ObjectId& id, const Homes& homes) const;
-  void answer(Job& job, const Listing& listing);
-  void answer(Job& job, std::vector<std::string_view> fragments, std::size_t total) const;
+  [[nodiscard]] http::Response answer(const Job& job, const Listing& listing);
+  [[nodiscard]] http::Response answer(const Job& job, std::vector<std::string_view> fragments,
+                                      std::size_t total) const;
 
   LibraryAccess& library_;
   const UrlSigner& signer_;

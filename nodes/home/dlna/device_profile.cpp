@@ -114,12 +114,9 @@ std::string canonical_mime(const std::string& mime) {
 }
 
 Result<DeviceProfiles> DeviceProfiles::load(const std::filesystem::path& file) {
-  auto profiles = read_profiles(file);
-  if (!profiles) {
-    return profiles.error();
-  }
+  HEARTH_TRY_VALUE(profiles, read_profiles(file));
   DeviceProfiles loaded;
-  loaded.profiles_ = std::move(profiles.value());
+  loaded.profiles_ = std::move(profiles);
   return loaded;
 }
 

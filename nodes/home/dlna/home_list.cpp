@@ -14,17 +14,17 @@ constexpr Millis homes_stale_wait{400};
 
 }  // namespace
 
-void HomeList::get(const media::Reply<Homes>& reply) {
+Task<Homes> HomeList::get() {
   if (!homes_.empty() && http::EventLoop::now() - settled_at_ < homes_stale_age) {
-    reply(homes_);
     refresh(homes_refresh_age);
-    return;
+    co_return homes_;
   }
   if (waiting_.empty() && !homes_.empty()) {
-    source_.defer([this] { release(homes_); }, homes_stale_wait);
+    stale_timer_ = loop_.after(homes_stale_wait, [this] { release(homes_); });
   }
-  waiting_.push_back(reply);
   refresh(Millis{0});
+  const auto wait = [this](media::Reply<Homes> reply) { waiting_.push_back(std::move(reply)); };
+  co_return co_await Task<Homes>::of_reply(wait);
 }
 
 void HomeList::refresh(Millis age_max) {
@@ -32,7 +32,8 @@ void HomeList::refresh(Millis age_max) {
   if (!is_asking_ && now - asked_at_ >= age_max) {
     is_asking_ = true;
     asked_at_ = now;
-    source_.homes([this](const auto& answer) { take(answer); });
+    tasks_.bind(media::with_deadline(loop_, media::homes_of(source_)))
+        .then([this](const auto& answer) { take(answer); });
   }
 }
 
@@ -60,20 +61,14 @@ void HomeList::release(const Result<Homes>& outcome) {
   }
 }
 
-void HomeList::resolve(const std::string& tag, const media::Reply<NodeId>& reply) {
-  if (by_tag_.contains(tag)) {
-    reply(by_tag_.at(tag));
-    return;
-  }
-  get([this, tag, reply](const Result<Homes>& homes) {
-    if (by_tag_.contains(tag)) {
-      reply(by_tag_.at(tag));
-    } else if (!homes) {
-      reply(homes.error());
-    } else {
-      reply(Error{ErrorCode::home_unknown, {}});
+Task<NodeId> HomeList::resolve(std::string tag) {
+  if (!by_tag_.contains(tag)) {
+    const auto homes = co_await get().result();
+    if (!by_tag_.contains(tag)) {
+      co_return homes ? Error{ErrorCode::home_unknown, {}} : homes.error();
     }
-  });
+  }
+  co_return by_tag_.at(tag);
 }
 
 }  // namespace hearth::dlna

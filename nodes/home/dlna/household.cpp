@@ -6,12 +6,11 @@
 #include "nodes/common/support/config/home_choices.hpp"
 #include "nodes/common/support/monitoring/logging.hpp"
 #include "nodes/common/support/text/tolerant_json.hpp"
-#include "nodes/home/media/reply_deadline.hpp"
+#include "nodes/home/media/library.hpp"
 #include "storage/input/bounded_json.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>
-#include <memory>
 #include <nlohmann/json.hpp>
 #include <utility>
 
@@ -23,31 +22,14 @@ namespace {
 /// device that browses through a gateway seldom pays a second round trip.
 constexpr Millis persons_age_max{900};
 
-using HomeTest = std::function<void(const NodeId&, std::function<void(bool)>)>;
-
 /// Tells whether `test` holds for a home that is online.
-void any_home(media::MediaSource& source, const HomeTest& test,
-              const std::function<void(bool)>& done) {
-  source.homes([test, done](const Result<client::HomesView>& view) {
-    struct Tally {
-      std::size_t open = 1;
-      bool holds = false;
-    };
-    const auto tally = std::make_shared<Tally>();
-    const auto count = [tally, done](bool holds) {
-      tally->holds = tally->holds || holds;
-      if (--tally->open == 0) {
-        done(tally->holds);
-      }
-    };
-    for (const auto& each : view ? view.value().homes : std::vector<client::HomeView>()) {
-      if (each.online) {
-        ++tally->open;
-        test(each.home, count);
-      }
-    }
-    count(false);
-  });
+Task<bool> any_home(media::MediaSource& source, std::function<Task<bool>(const NodeId&)> test) {
+  const auto view = co_await media::homes_of(source).result();
+  auto homes = view ? view.value().homes : std::vector<client::HomeView>();
+  std::erase_if(homes, [](const auto& each) { return !each.online; });
+  const auto test_one = [&](std::size_t index) { return test(homes[index].home); };
+  const auto holds = co_await all<bool>(homes.size(), test_one);
+  co_return std::ranges::contains(holds, true);
 }
 
 Result<void> save_household(const std::filesystem::path& file, const ShownFolders& shown,
@@ -93,48 +75,31 @@ Household::Household(http::EventLoop& loop, media::MediaSource& whole, std::file
   }
 }
 
-void Household::choose(const ShownFolders& wanted, const media::Reply<void>& reply) {
+Task<> Household::choose(ShownFolders wanted) {
   if (wanted.is_everything != wanted.some.empty() || wanted.some.size() > home::within_max) {
-    reply(Error{ErrorCode::value_invalid,
-                fmt::format("choose either 1 to {} folders, or everything", home::within_max)});
-    return;
+    co_return Error{ErrorCode::value_invalid,
+                    fmt::format("choose either 1 to {} folders, or everything", home::within_max)};
   }
-  check_from(0, wanted, reply);
-}
-
-void Household::check_from(std::size_t next, const ShownFolders& wanted,
-                           const media::Reply<void>& reply) {
-  if (next == wanted.some.size()) {
-    reply(save(wanted));
-    return;
-  }
-  find_folder(wanted.some[next], [this, next, wanted, reply](const Result<void>& found) {
-    if (found) {
-      check_from(next + 1, wanted, reply);
-    } else {
-      reply(found);
+  for (const auto& id : wanted.some) {
+    // A folder that is chosen already may stay, because its disk or its home may be away for a
+    // while.
+    if (choice_ && std::ranges::contains(choice_->some, id)) {
+      continue;
     }
-  });
+    const auto has_it = [&](const NodeId& home) { return has_folder(home, id); };
+    if (const bool is_found = co_await any_home(whole_, has_it); !is_found) {
+      co_return Error{ErrorCode::folder_unknown,
+                      "no home that is online has this folder: choose one that it lists"};
+    }
+  }
+  co_return save(wanted);
 }
 
-/// A folder that is chosen already may stay, because its disk or its home may be away for a while.
-void Household::find_folder(const ItemId& id, const media::Reply<void>& reply) {
-  if (choice_ && std::ranges::count(choice_->some, id) != 0) {
-    reply({});
-    return;
-  }
-  const auto has_folder = [this, id](const NodeId& home, const std::function<void(bool)>& tell) {
-    const auto judge = [id, tell](const Result<home::Item>& item) {
-      tell(item && !id.is_zero() && item.value().kind == home::ItemKind::container &&
-           item.value().collection == home::Collection::folder);
-    };
-    whole_.show(home, id, media::with_deadline<home::Item>(loop_, judge));
-  };
-  any_home(whole_, has_folder, [reply](bool is_found) {
-    reply(is_found ? Result<void>()
-                   : Error{ErrorCode::folder_unknown,
-                           "no home that is online has this folder: choose one that it lists"});
-  });
+Task<bool> Household::has_folder(NodeId home, ItemId id) {
+  const auto item =
+      co_await media::with_deadline(loop_, media::Library(whole_, home).show(id)).result();
+  co_return item && !id.is_zero() && item.value().kind == home::ItemKind::container &&
+      item.value().collection == home::Collection::folder;
 }
 
 Result<void> Household::save(const ShownFolders& wanted) {
@@ -169,29 +134,26 @@ bool Household::is_fresh(const NodeId& home) const {
   return known != asked_at_.end() && http::EventLoop::now() - known->second < persons_age_max;
 }
 
-void Household::check(const NodeId& home, const media::Reply<void>& reply) {
-  if (is_fresh(home)) {
-    reply({});
-  } else {
-    ask(home, reply);
+Task<> Household::check(NodeId home) {
+  if (!is_fresh(home)) {
+    co_await ask(home);
   }
+  co_return {};
 }
 
-void Household::ask(const NodeId& home, const media::Reply<void>& reply) {
-  const auto take = [this, home, reply,
-                     asked_at = http::EventLoop::now()](const Result<home::AccessShown>& shown) {
-    // A friend's home tells a guest nothing of its persons, and gives only their share.
-    if (!shown && shown.error().code != ErrorCode::not_allowed) {
-      reply(shown.error());
-      return;
-    }
-    if (shown && home::has_family(shown.value().grants)) {
-      note_family(home);
-    }
-    asked_at_[home] = asked_at;
-    reply({});
-  };
-  whole_.manage(home, {home::ListGrants{home::GrantKind::person}}, take);
+Task<> Household::ask(NodeId home) {
+  const auto asked_at = http::EventLoop::now();
+  auto asked = media::Library(whole_, home).manage({home::ListGrants{home::GrantKind::person}});
+  const auto shown = co_await std::move(asked).result();
+  // A friend's home tells a guest nothing of its persons, and gives only their share.
+  if (!shown && shown.error().code != ErrorCode::not_allowed) {
+    co_return shown.error();
+  }
+  if (shown && home::has_family(shown.value().grants)) {
+    note_family(home);
+  }
+  asked_at_[home] = asked_at;
+  co_return {};
 }
 
 bool Household::has_persons(const NodeId& home) const {
@@ -202,15 +164,14 @@ ShownFolders Household::shown_of(const NodeId& home) const {
   return choice_.value_or(ShownFolders{!has_persons(home)});
 }
 
-void Household::lacks_choice(const std::function<void(bool)>& done) {
-  const auto is_empty = [this](const NodeId& home, const std::function<void(bool)>& tell) {
-    const auto judge = [this, home, tell](const Result<void>& checked) {
-      const auto shown = shown_of(home);
-      tell(checked && !shown.is_everything && shown.some.empty());
-    };
-    check(home, media::with_deadline<void>(loop_, judge));
-  };
-  any_home(whole_, is_empty, done);
+Task<bool> Household::shows_nothing(NodeId home) {
+  const auto checked = co_await media::with_deadline(loop_, check(home)).result();
+  const auto shown = shown_of(home);
+  co_return checked.ok() && !shown.is_everything && shown.some.empty();
+}
+
+Task<bool> Household::lacks_choice() {
+  return any_home(whole_, [this](const NodeId& home) { return shows_nothing(home); });
 }
 
 }  // namespace hearth::dlna

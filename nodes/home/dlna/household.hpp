@@ -28,24 +28,25 @@ class Household final {
   /// Nothing: the owner has not chosen.
   [[nodiscard]] const std::optional<ShownFolders>& choice() const { return choice_; }
   /// Errors: `value_invalid`, `folder_unknown`, and those of writing.
-  void choose(const ShownFolders& wanted, const media::Reply<void>& reply);
+  Task<> choose(ShownFolders wanted);
 
-  /// Asks the home whether it has a family, unless `is_fresh`. It then replies inside the call.
-  void check(const NodeId& home, const media::Reply<void>& reply);
+  /// Asks the home whether it has a family, unless `is_fresh`.
+  Task<> check(NodeId home);
   /// Asks in any case, so that a family is noticed while no device browses.
-  void ask(const NodeId& home, const media::Reply<void>& reply);
+  Task<> ask(NodeId home);
   [[nodiscard]] bool is_fresh(const NodeId& home) const;
   /// As of the last `check`. A home that has never answered may have a family.
   [[nodiscard]] bool has_persons(const NodeId& home) const;
   /// Without a choice, it is everything for a household of one, and nothing for a family.
   [[nodiscard]] ShownFolders shown_of(const NodeId& home) const;
 
-  /// Tells whether a home shows nothing, because the owner has not chosen its folders.
-  void lacks_choice(const std::function<void(bool)>& done);
+  /// Tells whether a home shows nothing, because the owner has not chosen its folders. It never
+  /// fails.
+  Task<bool> lacks_choice();
 
  private:
-  void find_folder(const ItemId& id, const media::Reply<void>& reply);
-  void check_from(std::size_t next, const ShownFolders& wanted, const media::Reply<void>& reply);
+  Task<bool> has_folder(NodeId home, ItemId id);
+  Task<bool> shows_nothing(NodeId home);
   [[nodiscard]] Result<void> save(const ShownFolders& wanted);
   void note_family(const NodeId& home);
 

@@ -1,20 +1,22 @@
 #include "nodes/home/dlna/library_access.hpp"
 
 #include <chrono>
-#include <cstddef>
 #include <ctime>
-#include <memory>
+#include <tuple>
+#include <utility>
+#include <vector>
 
 namespace hearth::dlna {
 
 LibraryAccess::LibraryAccess(http::EventLoop& loop, media::MediaSource& source)
-    : source_(loop, source),
-      homes_(source_,
+    : loop_(loop),
+      source_(source),
+      homes_(loop, source,
              [this] {
                ++update_id_;
                cache_.clear();
              }),
-      cache_(source_, [this] { ++update_id_; }),
+      cache_(loop, source, [this] { ++update_id_; }),
       update_id_(static_cast<std::uint32_t>(std::time(nullptr))) {}
 
 PageCache& LibraryAccess::cache() {
@@ -22,22 +24,20 @@ PageCache& LibraryAccess::cache() {
   return cache_;
 }
 
-void LibraryAccess::catch_up(const std::function<void()>& done) {
-  homes_.get([this, done](const Result<Homes>& homes) {
-    if (!homes || homes.value().empty()) {
-      done();
-      return;
-    }
-    const auto open = std::make_shared<std::size_t>(homes.value().size());
-    const auto count_down = [open, done](const auto&) {
-      if (--*open == 0) {
-        done();
-      }
-    };
-    for (const auto& each : homes.value()) {
-      cache().read({each.home}, {}, count_down);
-    }
-  });
+Task<home::Item> LibraryAccess::show(const NodeId& home, const ItemId& item) const {
+  return media::with_deadline(loop_, of(home).show(item));
+}
+
+Task<> LibraryAccess::catch_up() {
+  const auto homes = co_await homes_.get().result();
+  std::vector<Task<Window>> reads;
+  for (const auto& each : homes ? homes.value() : Homes()) {
+    reads.push_back(cache().read({each.home}, {}));
+  }
+  for (auto& read : reads) {
+    std::ignore = co_await std::move(read).result();
+  }
+  co_return {};
 }
 
 void LibraryAccess::tick(bool is_watched) {

@@ -4,7 +4,6 @@
 #include "nodes/home/dlna/page_cache.hpp"
 
 #include <cstdint>
-#include <functional>
 
 namespace hearth::dlna {
 
@@ -15,26 +14,33 @@ class LibraryAccess {
   LibraryAccess(const LibraryAccess&) = delete;
   LibraryAccess& operator=(const LibraryAccess&) = delete;
 
-  [[nodiscard]] TimedSource& source() { return source_; }
+  [[nodiscard]] http::EventLoop& loop() const { return loop_; }
+  [[nodiscard]] media::Library of(const NodeId& home) const { return {source_, home}; }
+  /// A task of any part of the server is bound to this before it is served or detached.
+  [[nodiscard]] TaskScope& tasks() { return tasks_; }
   [[nodiscard]] HomeList& homes() { return homes_; }
   /// Using the cache keeps it warm for the next five minutes.
   [[nodiscard]] PageCache& cache();
   /// The SystemUpdateID. It starts at the Unix time, so that it differs after a restart.
   [[nodiscard]] std::uint32_t update_id() const { return update_id_; }
 
-  /// Calls `done` when `update_id` reflects the homes that answer. It may do so inside the call.
-  void catch_up(const std::function<void()>& done);
+  /// Asks with the deadline, and not the cache.
+  Task<home::Item> show(const NodeId& home, const ItemId& item) const;
+  /// Ends when `update_id` reflects the homes that answer. It never fails.
+  Task<> catch_up();
   /// Call it once a second. It polls the homes while the cache is in use or `is_watched`.
   void tick(bool is_watched);
   /// Forgets everything, and counts that as an update.
   void reset();
 
  private:
-  TimedSource source_;
+  http::EventLoop& loop_;
+  media::MediaSource& source_;
   HomeList homes_;
   PageCache cache_;
   std::uint32_t update_id_;
   Instant warm_until_;
+  TaskScope tasks_;
 };
 
 }  // namespace hearth::dlna

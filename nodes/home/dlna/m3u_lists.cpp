@@ -24,10 +24,6 @@ SearchCriteria either_class(std::string_view first, std::string_view second) {
       .value();
 }
 
-http::Response unknown_list() {
-  return http::problem(404, "not_found", "This list is unknown. `hearth m3u` makes a new URL.");
-}
-
 }  // namespace
 
 Result<std::string> M3uLists::add(const NodeId& home, const ItemId& container) {
@@ -41,68 +37,51 @@ Result<std::string> M3uLists::add(const NodeId& home, const ItemId& container) {
   return fmt::format("/{}.m3u", code);
 }
 
-void M3uLists::handle(const DeviceRequest& request) {
+Task<http::Response> M3uLists::handle(DeviceRequest request) {
   const auto name = ascii_lower(request.exchange->request().path.substr(1));
-  const Wish wish{request, name.substr(0, name.find_first_of("-.")),
-                  name.ends_with("-mp3.m3u") ? Form::fallback : Form::main};
-  if (const auto found = containers_.find(wish.code); found != containers_.end()) {
-    serve(wish, found->second.first, found->second.second);
-  } else if (recovers_codes_) {
-    library_.homes().get([this, wish](const Result<Homes>& homes) {
-      homes ? recover(wish, homes.value(), 0)
-            : wish.request.exchange->respond(http::problem_of(homes.error()));
-    });
-  } else {
-    request.exchange->respond(unknown_list());
+  const auto code = name.substr(0, name.find_first_of("-."));
+  if (recovers_codes_ && !containers_.contains(code)) {
+    co_await recover(code);
   }
-}
-
-void M3uLists::recover(const Wish& wish, const Homes& homes, std::uint32_t start) {
-  TreeQuery query{searchable_homes(homes),
-                  either_class("object.container.album", "object.container.playlistContainer"),
-                  {},
-                  {start, answer_objects_max}};
-  const auto on_listing = [this, wish, homes,
-                           next = start + answer_objects_max](const Result<Listing>& listing) {
-    if (!listing) {
-      wish.request.exchange->respond(http::problem_of(listing.error()));
-      return;
-    }
-    for (const auto& [parent, run] : listing.value().runs) {
-      const auto items = run.items();
-      const auto found = std::find_if(items.begin(), items.end(),
-                                      [this, &wish, home = parent.home](const auto& item) {
-                                        return signer_.short_code(home, item.id) == wish.code;
-                                      });
-      if (found != items.end() && add(parent.home, found->id)) {
-        serve(wish, parent.home, found->id);
-        return;
-      }
-    }
-    if (next < std::min(listing.value().total, recovery_candidates_max)) {
-      recover(wish, homes, next);
-    } else {
-      wish.request.exchange->respond(unknown_list());
-    }
-  };
-  search_tree(library_.source(), library_.cache(), std::move(query), on_listing);
-}
-
-void M3uLists::serve(const Wish& wish, const NodeId& home, const ItemId& container) {
-  TreeQuery query{{ObjectId{home, false, "playlists", {container}}},
+  if (!containers_.contains(code)) {
+    co_return http::problem(404, "not_found",
+                            "This list is unknown. `hearth m3u` makes a new URL.");
+  }
+  const auto& place = containers_.at(code);
+  TreeQuery query{{ObjectId{place.first, false, "playlists", {place.second}}},
                   either_class("object.item.audioItem", "object.item.videoItem"),
                   {},
                   {0, home::playlist_items_max}};
-  search_tree(library_.source(), library_.cache(), std::move(query),
-              [this, wish](const Result<Listing>& listing) {
-                wish.request.exchange->respond(listing ? render(wish, listing.value())
-                                                       : http::problem_of(listing.error()));
-              });
+  const auto listing = co_await search_tree(library_, std::move(query));
+  co_return render(request, name.ends_with("-mp3.m3u") ? Form::fallback : Form::main, listing);
 }
 
-http::Response M3uLists::render(const Wish& wish, const Listing& listing) const {
-  const auto& profile = wish.request.profile;
-  const DidlWriter writer(signer_, profile, wish.request.base_url);
+Task<> M3uLists::recover(const std::string& code) {
+  const auto homes = co_await library_.homes().get();
+  TreeQuery query{searchable_homes(homes),
+                  either_class("object.container.album", "object.container.playlistContainer"),
+                  {},
+                  {0, answer_objects_max}};
+  for (;;) {
+    const auto listing = co_await search_tree(library_, query);
+    for (const auto& [parent, run] : listing.runs) {
+      for (const auto& item : run.items()) {
+        if (signer_.short_code(parent.home, item.id) == code && add(parent.home, item.id)) {
+          co_return {};
+        }
+      }
+    }
+    query.span.start += answer_objects_max;
+    if (query.span.start >= std::min(listing.total, recovery_candidates_max)) {
+      co_return {};
+    }
+  }
+}
+
+http::Response M3uLists::render(const DeviceRequest& request, Form form,
+                                const Listing& listing) const {
+  const auto& profile = request.profile;
+  const DidlWriter writer(signer_, profile, request.base_url);
   http::Response response;
   response.fields.add("Content-Type", "audio/x-mpegurl");
   response.fields.add("Cache-Control", "no-store");
@@ -112,7 +91,7 @@ http::Response M3uLists::render(const Wish& wish, const Listing& listing) const 
       response.body +=
           fmt::format("#EXTINF:{},{}{}{}\n{}\n", (item.duration_ms + 500) / 1000,
                       one_line(item.artist), item.artist.empty() ? "" : " - ", one_line(item.title),
-                      writer.url(parent.home, item.id, resource_of(item, profile, {wish.form})));
+                      writer.url(parent.home, item.id, resource_of(item, profile, {form})));
     }
   }
   return response;

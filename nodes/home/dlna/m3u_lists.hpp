@@ -5,7 +5,6 @@
 #include "nodes/home/dlna/tree_search.hpp"
 #include "nodes/home/dlna/url_signer.hpp"
 
-#include <cstdint>
 #include <map>
 #include <string>
 #include <utility>
@@ -22,18 +21,13 @@ class M3uLists {
 
   /// Returns the path of the container's list. Errors: `limit_reached`.
   [[nodiscard]] Result<std::string> add(const NodeId& home, const ItemId& container);
-  void handle(const DeviceRequest& request);
+  Task<http::Response> handle(DeviceRequest request);
 
  private:
-  struct Wish {
-    DeviceRequest request;
-    std::string code;
-    Form form;
-  };
-
-  void recover(const Wish& wish, const Homes& homes, std::uint32_t start);
-  void serve(const Wish& wish, const NodeId& home, const ItemId& container);
-  [[nodiscard]] http::Response render(const Wish& wish, const Listing& listing) const;
+  /// Adds the playlist or album that has this code, if there is one.
+  Task<> recover(const std::string& code);
+  [[nodiscard]] http::Response render(const DeviceRequest& request, Form form,
+                                      const Listing& listing) const;
 
   LibraryAccess& library_;
   const UrlSigner& signer_;

@@ -2,6 +2,7 @@
 
 #include "messages/base/text.hpp"
 #include "nodes/common/http/problem.hpp"
+#include "nodes/common/http/serve.hpp"
 #include "nodes/common/support/monitoring/logging.hpp"
 #include "nodes/home/dlna/approved_networks.hpp"
 #include "nodes/home/dlna/didl_writer.hpp"
@@ -36,7 +37,7 @@ class MediaServer::Impl {
         subscriptions_(
             loop, library_, control_,
             [this](const auto& address, const auto& agent) { return admits(address, agent); }),
-        transfers_(loop, source, library_, signer_, profiles_),
+        transfers_(library_, signer_, profiles_),
         lists_(library_, signer_, !options_.url_secret.empty()),
         listeners_(loop, glib, options_, uuid_,
                    [this](const auto& exchange, const auto& at) { handle(exchange, at); }) {
@@ -85,8 +86,8 @@ class MediaServer::Impl {
           ErrorCode::unreachable,
           "this computer is in no approved network: connect it, or run `hearth network approve`"};
     }
-    const auto path = lists_.add(home, container);
-    return path ? all.front().url + path.value() : path;
+    HEARTH_TRY_VALUE(path, lists_.add(home, container));
+    return all.front().url + path;
   }
 
   void refresh() {
@@ -132,9 +133,9 @@ class MediaServer::Impl {
       refusal.status = 403;
       exchange->respond(std::move(refusal));
     } else if (reads && request.path.starts_with("/m/")) {
-      transfers_.handle(device);
+      http::serve(exchange, library_.tasks().bind(transfers_.handle(device)));
     } else if (reads && ascii_lower(request.path).ends_with(".m3u")) {
-      lists_.handle(device);
+      http::serve(exchange, library_.tasks().bind(lists_.handle(device)));
     } else if (!options_.announces || !call_service(device)) {
       exchange->respond(http::problem(404, "not_found", "Nothing answers this method and path."));
     }
@@ -194,15 +195,10 @@ class MediaServer::Impl {
 Result<std::unique_ptr<MediaServer>> MediaServer::start(http::EventLoop& loop, GlibThread& glib,
                                                         media::MediaSource& source,
                                                         MediaServerOptions options) {
-  if (const auto checked = check_interface(options.interface); !checked) {
-    return checked.error();
-  }
-  auto profiles = DeviceProfiles::load(options.profiles_file);
-  if (!profiles) {
-    return profiles.error();
-  }
+  HEARTH_TRY(check_interface(options.interface));
+  HEARTH_TRY_VALUE(profiles, DeviceProfiles::load(options.profiles_file));
   return std::unique_ptr<MediaServer>(new MediaServer(
-      std::make_unique<Impl>(loop, glib, source, std::move(options), std::move(profiles.value()))));
+      std::make_unique<Impl>(loop, glib, source, std::move(options), std::move(profiles))));
 }
 
 MediaServer::MediaServer(std::unique_ptr<Impl> impl) : impl_(std::move(impl)) {}

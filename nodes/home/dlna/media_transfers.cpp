@@ -109,36 +109,22 @@ void MediaTransfers::abort_all() {
   }
 }
 
-void MediaTransfers::handle(const DeviceRequest& request) {
+Task<> MediaTransfers::handle(DeviceRequest request) {
   const auto address = signer_.verify(request.exchange->request().path);
   if (!address) {
     request.exchange->respond(http::problem(404, "not_found", "This URL is wrong or has expired."));
-    return;
+    co_return {};
   }
   const DeviceRequest device{request.exchange, profiles_.named(address->profile), request.base_url};
-  library_.homes().resolve(address->home, [this, device, id = address->item,
-                                           variant = address->variant](const Result<NodeId>& home) {
-    if (!home) {
-      device.exchange->respond(http::problem_of(home.error()));
-      return;
-    }
-    if (const auto known = source_.recall(home.value(), id, media::recent_age_max)) {
-      serve(device, home.value(), *known, variant);
-      return;
-    }
-    library_.source().show(home.value(), id,
-                           [this, device, home, variant](const Result<home::Item>& item) {
-                             if (item) {
-                               serve(device, home.value(), item.value(), variant);
-                             } else {
-                               device.exchange->respond(http::problem_of(item.error()));
-                             }
-                           });
-  });
+  const auto home = co_await library_.homes().resolve(address->home);
+  const auto item =
+      co_await media::with_deadline(library_.loop(), library_.of(home).show_to_play(address->item));
+  co_await serve(device, home, item, address->variant);
+  co_return {};
 }
 
-void MediaTransfers::serve(const DeviceRequest& request, const NodeId& home, const home::Item& item,
-                           Variant variant) {
+Task<> MediaTransfers::serve(const DeviceRequest& request, const NodeId& home,
+                             const home::Item& item, Variant variant) {
   const auto& asked = request.exchange->request();
   // An Xbox 360 asks for a cover by adding this to the URL of the track.
   auto resource = resource_of(item, request.profile,
@@ -153,7 +139,7 @@ void MediaTransfers::serve(const DeviceRequest& request, const NodeId& home, con
   }
   if (refusal) {
     request.exchange->respond(std::move(*refusal));
-    return;
+    co_return {};
   }
   if (subtitle && asked.fields.count("getcaptioninfo.sec") != 0) {
     const DidlWriter writer(signer_, request.profile, request.base_url);
@@ -171,33 +157,22 @@ void MediaTransfers::serve(const DeviceRequest& request, const NodeId& home, con
   fetch.home = home;
   fetch.item = item.id;
   fetch.rendition = resource.rendition;
-  if (asked.fields.count("timeseekrange.dlna.org") == 0 || asks_for_bytes(asked.fields, resource)) {
-    send(request, fetch, std::move(options));
-    return;
+  const auto library = library_.of(home);
+  if (asked.fields.count("timeseekrange.dlna.org") != 0 &&
+      !asks_for_bytes(asked.fields, resource)) {
+    // The device sets its clock, and so its subtitles, by the start that the answer states.
+    auto& part = fetch.rendition;
+    const auto start_ms = co_await media::find_true_start(library, item, part);
+    options.fields.add("TimeSeekRange.dlna.org", time_range_text(part, resource.variant.number,
+                                                                 start_ms, resource.duration_ms));
+    part.length_ms += part.length_ms == 0 ? 0 : part.start_ms - start_ms;
+    part.start_ms = start_ms;
   }
-  // The device sets its clock, and so its subtitles, by the start that the answer states.
-  media::find_true_start(source_, home, item, fetch.rendition,
-                         [this, is_alive = std::weak_ptr(alive_), request, fetch, options,
-                          resource](std::uint64_t start_ms) mutable {
-                           if (!is_alive.expired()) {
-                             options.fields.add(
-                                 "TimeSeekRange.dlna.org",
-                                 time_range_text(fetch.rendition, resource.variant.number, start_ms,
-                                                 resource.duration_ms));
-                             auto& part = fetch.rendition;
-                             part.length_ms += part.length_ms == 0 ? 0 : part.start_ms - start_ms;
-                             part.start_ms = start_ms;
-                             send(request, fetch, std::move(options));
-                           }
-                         });
-}
-
-void MediaTransfers::send(const DeviceRequest& request, const media::Fetch& fetch,
-                          media::ServeOptions options) {
   has_served_ = true;
   std::erase_if(transfers_, [](const auto& each) { return each.expired(); });
-  transfers_.push_back(
-      media::serve_media(loop_, source_, fetch, request.exchange, std::move(options)));
+  transfers_.push_back(media::serve_media(library_.loop(), library.source(), fetch,
+                                          request.exchange, std::move(options)));
+  co_return {};
 }
 
 }  // namespace hearth::dlna

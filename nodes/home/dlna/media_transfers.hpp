@@ -15,16 +15,15 @@ namespace hearth::dlna {
 /// MediaTransfers answers requests for media URLs, with the headers that DLNA adds to HTTP.
 class MediaTransfers {
  public:
-  MediaTransfers(http::EventLoop& loop, media::MediaSource& source, LibraryAccess& library,
-                 const UrlSigner& signer, const DeviceProfiles& profiles)
-      : loop_(loop), source_(source), library_(library), signer_(signer), profiles_(profiles) {}
+  MediaTransfers(LibraryAccess& library, const UrlSigner& signer, const DeviceProfiles& profiles)
+      : library_(library), signer_(signer), profiles_(profiles) {}
   MediaTransfers(const MediaTransfers&) = delete;
   MediaTransfers& operator=(const MediaTransfers&) = delete;
   ~MediaTransfers() { abort_all(); }
 
   /// Cuts the transfers in progress.
   void abort_all();
-  void handle(const DeviceRequest& request);
+  Task<> handle(DeviceRequest request);
   /// Whether any device has fetched something. It may still be playing that from its buffer.
   [[nodiscard]] bool has_served() const { return has_served_; }
   /// From now on, `was_fetched` knows the files that were asked for. Their number is not bounded.
@@ -34,18 +33,14 @@ class MediaTransfers {
   }
 
  private:
-  void serve(const DeviceRequest& request, const NodeId& home, const home::Item& item,
-             Variant variant);
-  void send(const DeviceRequest& request, const media::Fetch& fetch, media::ServeOptions options);
+  Task<> serve(const DeviceRequest& request, const NodeId& home, const home::Item& item,
+               Variant variant);
 
-  http::EventLoop& loop_;
-  media::MediaSource& source_;
   LibraryAccess& library_;
   const UrlSigner& signer_;
   const DeviceProfiles& profiles_;
   std::vector<std::weak_ptr<media::ServedMedia>> transfers_;
   std::optional<std::set<ItemId>> fetched_;
-  std::shared_ptr<bool> alive_ = std::make_shared<bool>();  ///< Replies of the source watch it.
   bool has_served_ = false;
 };
 

@@ -1,7 +1,8 @@
 #pragma once
 
 #include "messages/home/list_options.hpp"
-#include "nodes/home/dlna/timed_source.hpp"
+#include "nodes/common/http/event_loop.hpp"
+#include "nodes/home/media/library.hpp"
 
 #include <cstddef>
 #include <cstdint>
@@ -59,7 +60,7 @@ struct Window {
 /// Every answer of a home carries the revision of the caller's library. A page is served only
 /// while its revision was confirmed by a question asked less than `lease` ago, so it does not
 /// outlive a share. A new revision or a failure drops all pages of that home. Call `poll` more
-/// often than `lease` to keep them usable. A cached reply comes from inside the call.
+/// often than `lease` to keep them usable. Readers of one page share its question.
 class PageCache {
  public:
   static constexpr std::uint32_t page_items = 200;
@@ -67,11 +68,11 @@ class PageCache {
   static constexpr std::size_t pages_max = 1024;
   static constexpr Millis lease{2000};
 
-  PageCache(TimedSource& source, std::function<void()> on_change)
-      : source_(source), on_change_(std::move(on_change)) {}
+  PageCache(http::EventLoop& loop, media::MediaSource& source, std::function<void()> on_change)
+      : loop_(loop), source_(source), on_change_(std::move(on_change)) {}
 
   /// A span with a count of zero reads only the total.
-  void read(const ListQuery& list, Span span, const media::Reply<Window>& reply);
+  Task<Window> read(ListQuery list, Span span);
   void poll(const NodeId& home);
   /// Whether the home has answered a question asked at `since` or later. Zero: any home.
   [[nodiscard]] bool has_answered(const NodeId& home, Instant since) const;
@@ -81,10 +82,10 @@ class PageCache {
 
  private:
   using Key = std::pair<NodeId, std::string>;
-  using PageReply = media::Reply<std::shared_ptr<Page>>;
+  using PagePtr = std::shared_ptr<Page>;
 
   struct Entry {
-    std::shared_ptr<Page> page;
+    PagePtr page;
     Instant used_at;
   };
   struct HomeState {
@@ -93,18 +94,20 @@ class PageCache {
   };
 
   [[nodiscard]] static Key key_of(const ListQuery& list, Span span);
-  void read_rest(const ListQuery& list, Span rest, Window window,
-                 const media::Reply<Window>& reply);
-  void get(const ListQuery& list, Span span, PageReply reply);
-  void fetch(const ListQuery& list, Span span, const std::shared_ptr<Page>& page);
-  void observe(const NodeId& home, Instant asked_at, const Result<BorrowedPage>& answer);
+  /// Dropping its task does not end the question, so the page is still cached.
+  Task<PagePtr> get(const ListQuery& list, Span span);
+  Task<PagePtr> fetch(ListQuery list, Span span);
+  Task<home::ItemsPage> ask(const ListQuery& list, Span span);
+  void observe(const NodeId& home, Instant asked_at, const Result<home::ItemsPage>& answer);
 
-  TimedSource& source_;
+  http::EventLoop& loop_;
+  media::MediaSource& source_;
   std::function<void()> on_change_;
   std::map<Key, Entry> pages_;
-  std::map<Key, std::vector<PageReply>> fetching_;
+  std::map<Key, std::vector<media::Reply<PagePtr>>> fetching_;
   std::map<NodeId, HomeState> homes_;
   Instant cleared_at_;
+  TaskScope tasks_;
 };
 
 }  // namespace hearth::dlna

@@ -93,12 +93,11 @@ Result<void> PermanentServer::forget_networks() {
   return outcome;
 }
 
-void PermanentServer::lacks_folders(const std::function<void(bool)>& done) const {
-  if (is_on_) {
-    parts_.household.lacks_choice(done);
-  } else {
-    done(false);
+Task<bool> PermanentServer::lacks_folders() const {
+  if (!is_on_) {
+    co_return false;
   }
+  co_return co_await parts_.household.lacks_choice();
 }
 
 std::string PermanentServer::problem() const {
@@ -118,11 +117,8 @@ std::string PermanentServer::problem() const {
 }
 
 Result<void> PermanentServer::open() {
-  auto started = MediaServer::start(parts_.loop, parts_.glib, parts_.source, options_);
-  if (!started) {
-    return started.error();
-  }
-  server_ = std::move(started.value());
+  HEARTH_TRY_VALUE(started, MediaServer::start(parts_.loop, parts_.glib, parts_.source, options_));
+  server_ = std::move(started);
   return {};
 }
 

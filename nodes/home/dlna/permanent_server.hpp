@@ -50,7 +50,7 @@ class PermanentServer final {
 
   [[nodiscard]] Household& household() const { return parts_.household; }
   /// As `Household::lacks_choice`, and false while the server is off.
-  void lacks_folders(const std::function<void(bool)>& done) const;
+  Task<bool> lacks_folders() const;
 
   /// Null while it does not serve.
   [[nodiscard]] MediaServer* server() const { return server_.get(); }

@@ -1,6 +1,7 @@
 #include "nodes/home/dlna/service_control.hpp"
 
 #include "messages/base/text.hpp"
+#include "nodes/common/http/serve.hpp"
 #include "nodes/home/dlna/sort_criteria.hpp"
 #include "nodes/home/dlna/wire_text.hpp"
 
@@ -71,27 +72,41 @@ http::Response constant_answer(const Service& service, const SoapCall& call) {
 }  // namespace
 
 void ServiceControl::handle(const Service& service, const DeviceRequest& request) {
-  const auto parsed = parse_soap(request.exchange->request().body);
+  auto parsed = parse_soap(request.exchange->request().body);
   if (!parsed) {
     request.exchange->respond(soap_fault(UpnpError::invalid_arguments, parsed.error().detail));
     return;
   }
-  const auto& call = parsed.value();
+  auto& call = parsed.value();
+  const bool only_reads = call.action != "X_SetBookmark" && call.action != "UpdateObject";
+  http::serve(request.exchange, library_.tasks().bind(respond(service, request, std::move(call))),
+              only_reads);
+}
+
+Task<> ServiceControl::respond(const Service& service, DeviceRequest request, SoapCall call) {
+  auto response = co_await run(service, request, call).result();
+  request.exchange->respond(response ? std::move(response.value()) : soap_fault(response.error()));
+  co_return {};
+}
+
+Task<http::Response> ServiceControl::run(const Service& service, const DeviceRequest& request,
+                                         const SoapCall& call) {
   const bool is_directory = &service == &directory_service;
   if (is_directory && (call.action == "Browse" || call.action == "Search")) {
-    directory_.list(request, call);
-  } else if (is_directory && call.action == "X_SetBookmark" && saves_bookmarks_) {
-    directory_.set_bookmark(request, call);
-  } else if (is_directory && call.action == "UpdateObject" && saves_bookmarks_) {
-    directory_.update_object(request, call);
-  } else if (is_directory && call.action == "GetSystemUpdateID") {
-    library_.catch_up([this, exchange = request.exchange] {
-      exchange->respond(soap_response(directory_service.type, "GetSystemUpdateID",
-                                      {fmt::format("<Id>{}</Id>", library_.update_id())}));
-    });
-  } else {
-    request.exchange->respond(constant_answer(service, call));
+    co_return co_await directory_.list(request, call);
   }
+  if (is_directory && call.action == "X_SetBookmark" && saves_bookmarks_) {
+    co_return co_await directory_.set_bookmark(request, call);
+  }
+  if (is_directory && call.action == "UpdateObject" && saves_bookmarks_) {
+    co_return co_await directory_.update_object(call);
+  }
+  if (is_directory && call.action == "GetSystemUpdateID") {
+    co_await library_.catch_up();
+    co_return soap_response(directory_service.type, "GetSystemUpdateID",
+                            {fmt::format("<Id>{}</Id>", library_.update_id())});
+  }
+  co_return constant_answer(service, call);
 }
 
 std::string ServiceControl::property_set(const Service& service) const {

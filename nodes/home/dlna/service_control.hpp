@@ -18,6 +18,10 @@ class ServiceControl {
   [[nodiscard]] std::string property_set(const Service& service) const;
 
  private:
+  Task<> respond(const Service& service, DeviceRequest request, SoapCall call);
+  Task<http::Response> run(const Service& service, const DeviceRequest& request,
+                           const SoapCall& call);
+
   LibraryAccess& library_;
   ContentDirectory& directory_;
   bool saves_bookmarks_;

@@ -54,8 +54,15 @@ http::Response Subscriptions::subscribe(const Service& service, const http::Requ
   const auto sid = make_uuid();
   subscribers_[sid] = {&service, *callback, request.fields.find("user-agent").value_or(""),
                        http::EventLoop::now() + first_event_delay};
-  library_.catch_up([this] { library_.source().defer([this] { tick(); }, first_event_delay); });
+  library_.tasks().bind(send_first_event()).detach();
   return renew(sid, request);
+}
+
+Task<> Subscriptions::send_first_event() {
+  co_await library_.catch_up();
+  co_await Task<>::after(loop_, first_event_delay);
+  tick();
+  co_return {};
 }
 
 /// A device that restarts leaves its subscriptions behind, so its oldest one gives way.

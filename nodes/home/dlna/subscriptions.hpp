@@ -43,6 +43,7 @@ class Subscriptions {
 
   [[nodiscard]] http::Response subscribe(const Service& service, const http::Request& request);
   [[nodiscard]] http::Response renew(const std::string& sid, const http::Request& request);
+  Task<> send_first_event();
   void make_room(const std::string& address);
   void notify(const std::string& sid, Subscriber& subscriber);
 

@@ -55,10 +55,10 @@ std::vector<std::string_view> sections_with(const ClassInfo& type, const ObjectI
 }
 
 /// TreeSearch reads one page at a time from a queue of lists.
-class TreeSearch : public std::enable_shared_from_this<TreeSearch> {
+class TreeSearch {
  public:
-  TreeSearch(TimedSource& source, PageCache& cache, TreeQuery query, media::Reply<Listing> reply)
-      : source_(source), cache_(cache), query_(std::move(query)), reply_(std::move(reply)) {
+  TreeSearch(LibraryAccess& library, TreeQuery query)
+      : library_(library), query_(std::move(query)) {
     for (const auto& type : object_classes) {
       possible_ |= query_.criteria.verdict(type) == Verdict::never ? 0U : unsigned{type.bit};
     }
@@ -79,43 +79,34 @@ class TreeSearch : public std::enable_shared_from_this<TreeSearch> {
     sorts_here_ = !query_.sort.empty() && lists_.size() > 1;
   }
 
-  void step() {
-    if (lists_.empty()) {
-      finish();
-      return;
-    }
-    if (examined_ >= search_candidates_max && !query_.is_browse) {
-      reply_(
-          Error{ErrorCode::limit_reached,
-                fmt::format("This would examine more than {} objects. Add a word to the search, or "
-                            "choose a smaller container.",
-                            search_candidates_max)});
-      return;
-    }
-    const auto& list = lists_.front();
-    const bool takes_all = list.all_match && !sorts_here_;
-    const auto on_window = [self = shared_from_this(), takes_all](const Result<Window>& window) {
-      if (window) {
-        takes_all ? self->take_all(window.value()) : self->examine(window.value());
-      } else if (!self->skip_unknown_id(window.error())) {
-        self->reply_(window.error());
-        return;
+  Task<Listing> run() {
+    while (!lists_.empty()) {
+      if (examined_ >= search_candidates_max && !query_.is_browse) {
+        co_return Error{
+            ErrorCode::limit_reached,
+            fmt::format("This would examine more than {} objects. Add a word to the search, or "
+                        "choose a smaller container.",
+                        search_candidates_max)};
       }
-      self->source_.defer([self] { self->step(); });
-    };
-    if (list.only.is_zero()) {
-      cache_.read({list.container.home, list.container.item(), query_.sort, list.words, list.form},
-                  takes_all ? remaining_span() : Span{list.offset, PageCache::page_items},
-                  on_window);
-      return;
-    }
-    source_.show(list.container.home, list.only, [on_window](const Result<home::Item>& item) {
-      if (item) {
-        on_window(Window{{PageRun{std::make_shared<Page>(Page{{item.value()}}), 0, 1}}, 1});
+      const auto& list = lists_.front();
+      const bool takes_all = list.all_match && !sorts_here_;
+      const auto span = takes_all ? remaining_span() : Span{list.offset, PageCache::page_items};
+      const auto window = co_await read(list, span).result();
+      if (window && takes_all) {
+        take_all(window.value());
+      } else if (window) {
+        examine(window.value());
+      } else if (list.is_named && (media::is_missing(window.error()) ||
+                                   window.error().code == ErrorCode::value_invalid)) {
+        lists_.pop_front();
       } else {
-        on_window(item.error());
+        co_return window.error();
       }
-    });
+      // A long search of cached pages must not hold up other requests.
+      co_await Task<>::after(library_.loop(), Millis{0});
+    }
+    put_in_order();
+    co_return std::move(found_);
   }
 
  private:
@@ -178,14 +169,14 @@ class TreeSearch : public std::enable_shared_from_this<TreeSearch> {
     lists_.push_back(std::move(list));
   }
 
-  bool skip_unknown_id(const Error& error) {
-    const bool skips = lists_.front().is_named && (error.code == ErrorCode::item_unknown ||
-                                                   error.code == ErrorCode::item_gone ||
-                                                   error.code == ErrorCode::value_invalid);
-    if (skips) {
-      lists_.pop_front();
+  Task<Window> read(const List& list, Span span) {
+    const auto& home = list.container.home;
+    if (list.only.is_zero()) {
+      ListQuery query{home, list.container.item(), query_.sort, list.words, list.form};
+      co_return co_await library_.cache().read(std::move(query), span);
     }
-    return skips;
+    const auto item = co_await library_.show(home, list.only);
+    co_return Window{{PageRun{std::make_shared<Page>(Page{{item}}), 0, 1}}, 1};
   }
 
   /// The part of the next list that belongs into the answer.
@@ -243,7 +234,7 @@ class TreeSearch : public std::enable_shared_from_this<TreeSearch> {
     }
   }
 
-  void finish() {
+  void put_in_order() {
     // With a sort order, `examine` has kept every match.
     if (!query_.sort.empty() && examined_ != 0) {
       std::multimap<std::string, std::pair<ObjectId, PageRun>> ordered;
@@ -259,13 +250,10 @@ class TreeSearch : public std::enable_shared_from_this<TreeSearch> {
         }
       }
     }
-    reply_(std::move(found_));
   }
 
-  TimedSource& source_;
-  PageCache& cache_;
+  LibraryAccess& library_;
   TreeQuery query_;
-  media::Reply<Listing> reply_;
   unsigned possible_ = 0;    ///< The classes that can match.
   bool sorts_here_ = false;  ///< The matches come from several lists and have to be merged.
   std::deque<List> lists_;
@@ -311,9 +299,9 @@ void narrow_to_ids(TreeQuery& query, const ObjectId& top, const Homes& homes) {
   }
 }
 
-void search_tree(TimedSource& source, PageCache& cache, TreeQuery query,
-                 media::Reply<Listing> reply) {
-  std::make_shared<TreeSearch>(source, cache, std::move(query), std::move(reply))->step();
+Task<Listing> search_tree(LibraryAccess& library, TreeQuery query) {
+  TreeSearch search(library, std::move(query));
+  co_return co_await search.run();
 }
 
 }  // namespace hearth::dlna

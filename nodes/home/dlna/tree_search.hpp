@@ -1,6 +1,6 @@
 #pragma once
 
-#include "nodes/home/dlna/page_cache.hpp"
+#include "nodes/home/dlna/library_access.hpp"
 #include "nodes/home/dlna/search_criteria.hpp"
 
 #include <cstddef>
@@ -40,7 +40,6 @@ void narrow_to_ids(TreeQuery& query, const ObjectId& top, const Homes& homes);
 
 /// Finds the matches below the containers. The home narrows the candidates by class and words, and
 /// the whole expression is then evaluated here. Errors: those of the source; `limit_reached`.
-void search_tree(TimedSource& source, PageCache& cache, TreeQuery query,
-                 media::Reply<Listing> reply);
+Task<Listing> search_tree(LibraryAccess& library, TreeQuery query);
 
 }  // namespace hearth::dlna

@@ -58,7 +58,7 @@ bool HomeWatch::take_new_grants() {
 
 void HomeWatch::look_for_family() const {
   if (parts_.dlna.is_on()) {
-    parts_.dlna.household().ask(parts_.home, [](const Result<void>& /*asked*/) {});
+    parts_.dlna.household().ask(parts_.home).detach();
   }
 }
 

@@ -32,8 +32,7 @@ http::Response dlna_status(const dlna::PermanentServer& server, bool lacks_folde
 }
 
 Task<http::Response> show_dlna(dlna::PermanentServer& server) {
-  const bool lacks_folders = co_await Task<bool>::of_reply(
-      [&server](const http::Reply<bool>& reply) { server.lacks_folders(reply); });
+  const bool lacks_folders = co_await server.lacks_folders();
   co_return dlna_status(server, lacks_folders);
 }
 
@@ -51,7 +50,7 @@ Task<http::Response> change_dlna(dlna::PermanentServer& server, const http::Requ
     for (const auto& text : wish.value("folders", std::vector<std::string>())) {
       wanted.some.push_back(ItemId::parse(text).value_or(ItemId{}));  // No folder has that id.
     }
-    co_await Task<>::of_reply([&](const auto& reply) { server.household().choose(wanted, reply); });
+    co_await server.household().choose(std::move(wanted));
   }
   if (wish.contains("enabled")) {
     co_await server.turn(is_on);

@@ -152,8 +152,7 @@ Task<HealthRoutes::OnDisk> HealthRoutes::read_on_disk() {
 Task<http::Response> HealthRoutes::report() {
   upkeep_.refresh_release(Upkeep::release_age_shown);
   const auto disk = co_await read_on_disk();
-  const bool lacks_dlna_folders = co_await Task<bool>::of_reply(
-      [this](const media::Reply<bool>& reply) { home_.dlna.lacks_folders(reply); });
+  const bool lacks_dlna_folders = co_await home_.dlna.lacks_folders();
   auto known = nlohmann::ordered_json::array();
   bool has_backup_failed = false;
   const auto upkeep = upkeep_.status();

@@ -1,11 +1,11 @@
 #include "nodes/home/visit/folder_choice.hpp"
 
 #include "messages/base/result.hpp"
-#include "nodes/home/media/reply_deadline.hpp"
+#include "nodes/home/media/library.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>
-#include <memory>
+#include <optional>
 #include <utility>
 
 namespace hearth::visit {
@@ -23,91 +23,33 @@ std::vector<ChosenFolder> whole_homes(const std::vector<client::HomeView>& homes
   return own.empty() ? shared : own;
 }
 
-class FolderCheck : public std::enable_shared_from_this<FolderCheck> {
- public:
-  FolderCheck(http::EventLoop& loop, media::MediaSource& source, std::vector<ChosenFolder> folders,
-              media::Reply<FolderChoice> reply)
-      : loop_(loop), source_(source), choice_{std::move(folders)}, reply_(std::move(reply)) {}
-
-  void on_homes(const Result<client::HomesView>& view) {
-    if (const auto found = find_homes(view); !found) {
-      reply_(found.error());
-      return;
-    }
-    unfinished_ = choice_.folders.size();
-    for (std::size_t i = 0; i < choice_.folders.size(); ++i) {
-      climb(i, choice_.folders[i].id, 0);
-    }
-  }
-
- private:
-  Result<void> find_homes(const Result<client::HomesView>& view) {
-    HEARTH_TRY(view);
-    const auto& homes = view.value().homes;
-    if (choice_.folders.empty()) {
-      choice_.folders = whole_homes(homes);
-    }
-    for (const auto& folder : choice_.folders) {
-      const auto found = std::ranges::find(homes, folder.home, &client::HomeView::home);
-      if (found == homes.end()) {
-        return Error{ErrorCode::home_unknown, "no home has this id"};
-      }
-      choice_.homes.push_back(*found);
-    }
-    if (std::ranges::none_of(choice_.homes, &client::HomeView::online)) {
-      return Error{ErrorCode::home_offline, "no home of this visit is online: see `hearth homes`"};
-    }
-    return {};
-  }
-
-  void finish_one() {
-    if (--unfinished_ == 0) {
-      reply_(choice_);
-    }
-  }
-
-  /// Puts the title of `id` and those of its ancestors in front of the folder's path.
-  void climb(std::size_t index, const ItemId& id, unsigned depth) {
-    auto& folder = choice_.folders[index];
-    if (id.is_zero() || depth == path_depth_max) {
-      folder.path = choice_.homes[index].name + (depth == 0 ? "" : ":") + folder.path;
-      finish_one();
-      return;
-    }
-    source_.show(folder.home, id,
-                 media::with_deadline<home::Item>(
-                     loop_, [self = shared_from_this(), index, depth](const auto& item) {
-                       self->on_folder(index, item, depth);
-                     }));
-  }
-
-  void on_folder(std::size_t index, const Result<home::Item>& answer, unsigned depth) {
-    if (!answer) {
-      fail(answer.error());
-      return;
-    }
-    const auto& item = answer.value();
+/// The home's name, and the titles of the folder's ancestors and of the folder.
+Task<std::string> folder_path(http::EventLoop& loop, media::Library library, ItemId id,
+                              std::string home_name) {
+  std::string path;
+  unsigned depth = 0;
+  for (; !id.is_zero() && depth < path_depth_max; ++depth) {
+    const auto item = co_await media::with_deadline(loop, library.show(id));
     if (item.kind != home::ItemKind::container || item.collection != home::Collection::folder) {
-      fail({ErrorCode::value_invalid,
-            fmt::format("\"{}\" is no folder: a visit shows folders", item.title)});
-      return;
+      co_return Error{ErrorCode::value_invalid,
+                      fmt::format("\"{}\" is no folder: a visit shows folders", item.title)};
     }
-    choice_.folders[index].path.insert(0, item.title + (depth == 0 ? "" : "/"));
-    climb(index, item.parent, depth + 1);
+    path.insert(0, item.title + (depth == 0 ? "" : "/"));
+    id = item.parent;
   }
+  co_return home_name + (depth == 0 ? "" : ":") + path;
+}
 
-  void fail(const Error& error) {
-    if (const auto reply = std::exchange(reply_, nullptr)) {
-      reply(error);
-    }
+/// Of the tasks that share `earliest`, the one that fails first gives the error. So a silent home
+/// does not hide a wrong id.
+Task<std::string> with_earliest_error(Task<std::string> task, std::optional<Error>& earliest) {
+  auto given = co_await std::move(task).result();
+  if (!given) {
+    earliest = earliest.value_or(given.error());
+    co_return *earliest;
   }
-
-  http::EventLoop& loop_;
-  media::MediaSource& source_;
-  FolderChoice choice_;
-  media::Reply<FolderChoice> reply_;
-  std::size_t unfinished_ = 0;  ///< It never reaches zero after a failure.
-};
+  co_return given;
+}
 
 }  // namespace
 
@@ -124,11 +66,31 @@ Scope FolderChoice::scope() const {
   return chosen;
 }
 
-void check_folders(http::EventLoop& loop, media::MediaSource& source,
-                   std::vector<ChosenFolder> folders, media::Reply<FolderChoice> reply) {
-  const auto check =
-      std::make_shared<FolderCheck>(loop, source, std::move(folders), std::move(reply));
-  source.homes([check](const Result<client::HomesView>& view) { check->on_homes(view); });
+Task<FolderChoice> check_folders(http::EventLoop& loop, media::MediaSource& source,
+                                 std::vector<ChosenFolder> folders) {
+  const auto view = co_await media::homes_of(source);
+  FolderChoice choice{folders.empty() ? whole_homes(view.homes) : std::move(folders)};
+  for (const auto& folder : choice.folders) {
+    const auto found = std::ranges::find(view.homes, folder.home, &client::HomeView::home);
+    if (found == view.homes.end()) {
+      co_return Error{ErrorCode::home_unknown, "no home has this id"};
+    }
+    choice.homes.push_back(*found);
+  }
+  if (std::ranges::none_of(choice.homes, &client::HomeView::online)) {
+    co_return Error{ErrorCode::home_offline, "no home of this visit is online: see `hearth homes`"};
+  }
+  std::optional<Error> earliest;
+  std::vector<Task<std::string>> paths;
+  for (std::size_t i = 0; i < choice.folders.size(); ++i) {
+    const auto& folder = choice.folders[i];
+    paths.push_back(with_earliest_error(
+        folder_path(loop, {source, folder.home}, folder.id, choice.homes[i].name), earliest));
+  }
+  for (std::size_t i = 0; i < paths.size(); ++i) {
+    choice.folders[i].path = co_await std::move(paths[i]);
+  }
+  co_return choice;
 }
 
 }  // namespace hearth::visit

@@ -23,7 +23,7 @@ struct FolderChoice {
 /// Checks that the folders exist and fills in their paths. An empty list chooses all homes of the
 /// account or, if it has none, all homes that are shared with it.
 /// Errors: `home_unknown`, `home_offline`, `home_outdated`, `item_unknown`, `value_invalid`.
-void check_folders(http::EventLoop& loop, media::MediaSource& source,
-                   std::vector<ChosenFolder> folders, media::Reply<FolderChoice> reply);
+Task<FolderChoice> check_folders(http::EventLoop& loop, media::MediaSource& source,
+                                 std::vector<ChosenFolder> folders);
 
 }  // namespace hearth::visit

@@ -19,14 +19,14 @@ std::vector<ItemId> HouseholdSource::within(const NodeId& home) const {
 
 void HouseholdSource::ask(const NodeId& home, const home::LibraryQuestion& question,
                           media::Reply<home::LibraryAnswer> reply) {
-  household_.check(home,
-                   [this, home, question, done = std::move(reply)](const Result<void>& checked) {
-                     if (checked) {
-                       forward(home, question, done);
-                     } else {
-                       done(checked.error());
-                     }
-                   });
+  household_.check(home).then(
+      [this, home, question, done = std::move(reply)](const Result<void>& checked) {
+        if (checked) {
+          forward(home, question, done);
+        } else {
+          done(checked.error());
+        }
+      });
 }
 
 void HouseholdSource::forward(const NodeId& home, home::LibraryQuestion question,

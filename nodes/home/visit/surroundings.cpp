@@ -21,9 +21,7 @@ Moment current_moment() {
 }
 
 Result<dlna::LanInterface> choose_lan(const std::string& choice) {
-  if (const auto exists = dlna::check_interface(choice); !exists) {
-    return exists.error();
-  }
+  HEARTH_TRY(dlna::check_interface(choice));
   const auto lans = dlna::lan_interfaces(choice);
   if (lans.empty()) {
     return Error{ErrorCode::unreachable,

@@ -2,7 +2,6 @@
 
 #include "messages/base/names.hpp"
 #include "messages/base/result.hpp"
-#include "nodes/common/http/problem.hpp"
 #include "nodes/common/support/text/time_text.hpp"
 #include "nodes/home/api/api.hpp"
 #include "nodes/home/api/json_body.hpp"
@@ -20,7 +19,6 @@ namespace {
 
 using Json = nlohmann::ordered_json;
 using Type = gateway::JsonMember::Type;
-using http::ExchangePtr;
 using http::PathValues;
 
 constexpr std::chrono::seconds length_default = std::chrono::hours(12);
@@ -74,9 +72,7 @@ Result<VisitRequest> visit_request(const http::Request& request) {
                                                    {"interface"},
                                                    {"name"},
                                                    {"allow", Type::texts}});
-  if (!parsed) {
-    return parsed.error();
-  }
+  HEARTH_TRY(parsed);
   const auto& body = parsed.value();
   const std::vector<std::string> none;
   VisitRequest wanted{{},
@@ -87,15 +83,12 @@ Result<VisitRequest> visit_request(const http::Request& request) {
   if (wanted.length == Millis(0) || wanted.length > length_max) {
     return Error{ErrorCode::value_invalid, "a visit lasts from 1 second to 30 days"};
   }
-  if (const auto named = check_new_name(wanted.name); !named && !wanted.name.empty()) {
-    return named.error();
+  if (!wanted.name.empty()) {
+    HEARTH_TRY(check_new_name(wanted.name));
   }
   for (const auto& text : body.value("folders", none)) {
-    const auto folder = folder_named(text);
-    if (!folder) {
-      return folder.error();
-    }
-    wanted.folders.push_back(folder.value());
+    HEARTH_TRY_VALUE(folder, folder_named(text));
+    wanted.folders.push_back(folder);
   }
   if (body.value("everything", false) != wanted.folders.empty()) {
     return gateway::folders_or_everything();
@@ -108,54 +101,50 @@ Result<VisitRequest> visit_request(const http::Request& request) {
   return wanted;
 }
 
-Result<void> make_m3u_url(VisitService& visits, const ExchangePtr& exchange,
-                          const PathValues& values) {
-  HEARTH_TRY_VALUE(home, gateway::home_of(values));
-  HEARTH_TRY_VALUE(item, gateway::item_of(values.at("item")));
-  visits.m3u_url(home, item, [exchange](const Result<std::string>& url) {
-    exchange->respond(url ? gateway::ok({{"url", url.value()}}) : http::problem_of(url.error()));
-  });
-  return {};
+Task<http::Response> start_visit(VisitService& visits, const http::Request& request) {
+  auto wanted = co_await visit_request(request);
+  co_await visits.start(std::move(wanted));
+  co_return gateway::ok(visit_json(visits));
+}
+
+Task<http::Response> allow_into_visit(VisitService& visits, const http::Request& request) {
+  auto parsed =
+      gateway::json_body(request, {{"device", Type::text, true}, {"others", Type::texts}});
+  const auto body = co_await std::move(parsed);
+  auto devices = body.value("others", std::vector<std::string>());
+  devices.insert(devices.begin(), body.value("device", ""));
+  co_await visits.allow(devices);
+  co_return gateway::ok(visit_json(visits));
+}
+
+Task<http::Response> make_m3u_url(VisitService& visits, const PathValues& values) {
+  const auto home = co_await gateway::home_of(values);
+  const auto item = co_await gateway::item_of(values.at("item"));
+  const auto url = co_await visits.m3u_url(home, item);
+  co_return gateway::ok({{"url", url}});
 }
 
 }  // namespace
 
 void add_visit_routes(http::Router& router, VisitService& visits) {
-  // Each of these routes does its work and then answers with the state of the visit.
-  const auto add = [&](const http::Route& route, auto work) {
-    router.add(route, [&visits, work](const ExchangePtr& exchange, const PathValues& /*values*/) {
-      work(exchange->request(), [&visits, exchange](const Result<void>& done) {
-        exchange->respond(done ? gateway::ok(visit_json(visits)) : http::problem_of(done.error()));
-      });
-    });
-  };
-  using Done = media::Reply<void>;
-  add({"GET", "/api/v1/visit"},
-      [](const http::Request& /*request*/, const Done& done) { done({}); });
-  add({"POST", "/api/v1/visit"}, [&visits](const http::Request& request, const Done& done) {
-    const auto wanted = visit_request(request);
-    wanted ? visits.start(wanted.value(), done) : done(wanted.error());
+  router.add({"GET", "/api/v1/visit"}, [&visits](const auto& exchange, const auto& /*values*/) {
+    exchange->respond(gateway::ok(visit_json(visits)));
   });
-  add({"DELETE", "/api/v1/visit"}, [&visits](const http::Request& /*request*/, const Done& done) {
+  router.add({"POST", "/api/v1/visit"}, [&visits](const auto& exchange, const auto& /*values*/) {
+    return start_visit(visits, exchange->request());
+  });
+  router.add({"DELETE", "/api/v1/visit"}, [&visits](const auto& exchange, const auto& /*values*/) {
     visits.end(EndReason::command);
-    done({});
+    exchange->respond(gateway::ok(visit_json(visits)));
   });
-  add({"POST", "/api/v1/visit/allow"}, [&visits](const http::Request& request, const Done& done) {
-    const auto body =
-        gateway::json_body(request, {{"device", Type::text, true}, {"others", Type::texts}});
-    if (!body) {
-      done(body.error());
-      return;
-    }
-    auto devices = body.value().value("others", std::vector<std::string>());
-    devices.insert(devices.begin(), body.value().value("device", ""));
-    done(visits.allow(devices));
-  });
-  router.add(
-      {"POST", "/api/v1/homes/{home}/items/{item}/m3u"},
-      gateway::answering_errors([&visits](const ExchangePtr& exchange, const PathValues& values) {
-        return make_m3u_url(visits, exchange, values);
-      }));
+  router.add({"POST", "/api/v1/visit/allow"},
+             [&visits](const auto& exchange, const auto& /*values*/) {
+               return allow_into_visit(visits, exchange->request());
+             });
+  router.add({"POST", "/api/v1/homes/{home}/items/{item}/m3u"},
+             [&visits](const auto& /*exchange*/, const auto& values) {
+               return make_m3u_url(visits, values);
+             });
 }
 
 }  // namespace hearth::visit

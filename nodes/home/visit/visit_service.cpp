@@ -2,7 +2,7 @@
 
 #include "messages/base/outside_text.hpp"
 #include "nodes/common/support/monitoring/logging.hpp"
-#include "nodes/home/media/reply_deadline.hpp"
+#include "nodes/home/media/library.hpp"
 #include "nodes/home/visit/surroundings.hpp"
 
 #include <array>
@@ -72,31 +72,21 @@ Result<dlna::LanInterface> VisitService::free_lan(const std::string& choice) {
   return lan;
 }
 
-void VisitService::start(const VisitRequest& request, const media::Reply<void>& reply) {
-  if (const auto lan = free_lan(request.interface); !lan) {
-    reply(lan.error());
-    return;
-  }
-  check_folders(loop_, whole_, request.folders,
-                [this, request, reply](const Result<FolderChoice>& choice) {
-                  reply(choice ? begin(request, choice.value()) : choice.error());
-                });
+Task<> VisitService::start(VisitRequest request) {
+  co_await free_lan(request.interface);
+  const auto choice = co_await check_folders(loop_, whole_, request.folders);
+  co_return begin(request, choice);
 }
 
 Result<void> VisitService::begin(const VisitRequest& request, const FolderChoice& choice) {
-  const auto lan = free_lan(request.interface);  // Another request may have been faster.
-  if (!lan) {
-    return lan.error();
-  }
-  auto started = std::make_shared<Visit>(Visit{
-      request.name.empty() ? "Hearth: " + choice.homes.front().name : request.name, lan.value(),
-      choice.folders,
-      VisitPolicy(current_moment(), request.length, current_network(lan.value()), choice.homes)});
-  if (auto allowed = allow_devices(*started, request.allowed); !allowed) {
-    return allowed;
-  }
+  HEARTH_TRY_VALUE(lan, free_lan(request.interface));  // Another request may have been faster.
+  auto started = std::make_unique<Visit>(
+      Visit{request.name.empty() ? "Hearth: " + choice.homes.front().name : request.name, lan,
+            choice.folders,
+            VisitPolicy(current_moment(), request.length, current_network(lan), choice.homes)});
+  HEARTH_TRY(allow_devices(*started, request.allowed));
   dlna::MediaServerOptions serving;
-  serving.interface = lan.value().name;
+  serving.interface = lan.name;
   serving.port = dlna::usual_port;
   serving.name = started->name;
   serving.profiles_file = options_.profiles_file;
@@ -111,7 +101,7 @@ Result<void> VisitService::begin(const VisitRequest& request, const FolderChoice
   started->server = std::move(server.value());
   visit_ = std::move(started);
   logs::info("visit.started", "a visit has started");
-  options_.on_started(lan.value().name);
+  options_.on_started(lan.name);
   tick();
   return {};
 }
@@ -171,45 +161,45 @@ void VisitService::tick() {
     return;
   }
   visit_->timer = loop_.after(observation_period, [this] { tick(); });
-  if (std::exchange(awaits_homes_, true)) {
-    return;
+  if (!visit_->homes_check.is_pending()) {
+    visit_->homes_check = observe_homes();
   }
-  whole_.homes([this, asker = std::weak_ptr(visit_)](const Result<client::HomesView>& view) {
-    awaits_homes_ = false;
-    if (!asker.expired()) {
-      visit_->policy.observe_homes(view);
-      observe();
-    }
-  });
 }
 
-void VisitService::m3u_url(const NodeId& home, const ItemId& container,
-                           const media::Reply<std::string>& reply) {
-  const auto on_item = [this, home, container, reply](const Result<home::Item>& item) {
-    auto* server = visit_ ? visit_->server.get() : options_.permanent();
-    if (server == nullptr) {
-      reply(Error{
-          ErrorCode::not_found,
-          "nothing serves this network: run `hearth visit start`, or start Hearth with --dlna"});
-    } else if (!item && visit_ && kind_of(item.error().code) == ErrorKind::refused) {
-      reply(Error{item.error().code, "this is outside the folders that the visit shows"});
-    } else if (!item && item.error().code == ErrorCode::item_unknown) {
-      reply(Error{ErrorCode::item_unknown,
-                  "DLNA does not show this: show the playlist to the family, or choose the folder "
-                  "with `hearth dlna on --folder`"});
-    } else if (!item) {
-      reply(item.error());
-    } else if (item.value().kind != home::ItemKind::container) {
-      reply(Error{ErrorCode::value_invalid, "this is one file: name an album, playlist or folder"});
-    } else {
-      reply(server->m3u_url(home, container));
-    }
-  };
+/// The visit owns this task, and its last step may end the visit.
+Task<> VisitService::observe_homes() {
+  const auto view = co_await media::homes_of(whole_).result();
+  visit_->policy.observe_homes(view);
+  observe();
+  co_return {};
+}
+
+Task<std::string> VisitService::m3u_url(NodeId home, ItemId container) {
   if (current() != nullptr) {
     narrowed_.reveal(container);
   }
-  (visit_ ? narrowed_ : *options_.permanent_source)
-      .show(home, container, media::with_deadline<home::Item>(loop_, on_item));
+  const media::Library library(visit_ ? narrowed_ : *options_.permanent_source, home);
+  const auto item = co_await media::with_deadline(loop_, library.show(container)).result();
+  auto* server = visit_ ? visit_->server.get() : options_.permanent();
+  if (server == nullptr) {
+    co_return Error{
+        ErrorCode::not_found,
+        "nothing serves this network: run `hearth visit start`, or start Hearth with --dlna"};
+  }
+  if (!item && visit_ && kind_of(item.error().code) == ErrorKind::refused) {
+    co_return Error{item.error().code, "this is outside the folders that the visit shows"};
+  }
+  if (!item && item.error().code == ErrorCode::item_unknown) {
+    co_return Error{
+        ErrorCode::item_unknown,
+        "DLNA does not show this: show the playlist to the family, or choose the folder "
+        "with `hearth dlna on --folder`"};
+  }
+  if (const auto shown = co_await item; shown.kind != home::ItemKind::container) {
+    co_return Error{ErrorCode::value_invalid,
+                    "this is one file: name an album, playlist or folder"};
+  }
+  co_return server->m3u_url(home, container);
 }
 
 }  // namespace hearth::visit

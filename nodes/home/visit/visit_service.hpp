@@ -31,6 +31,7 @@ struct Visit {
   VisitPolicy policy;
   std::unique_ptr<dlna::MediaServer> server = {};
   std::shared_ptr<void> timer = {};
+  Task<> homes_check = {};
 };
 
 /// VisitService runs at most one visit at a time. A visit is kept only in memory.
@@ -52,13 +53,13 @@ class VisitService final {
                Options options);
 
   /// Errors: `in_use`, and those of `choose_lan`, `check_folders` and `allow`.
-  void start(const VisitRequest& request, const media::Reply<void>& reply);
+  Task<> start(VisitRequest request);
   /// `device` is an IPv4 address or a name. Errors: `not_found`, `value_invalid`, `limit_reached`.
   [[nodiscard]] Result<void> allow(const std::vector<std::string>& devices);
   void end(EndReason reason);
 
   /// The M3U URL of a container, from the visit's server or else from the permanent one.
-  void m3u_url(const NodeId& home, const ItemId& container, const media::Reply<std::string>& reply);
+  Task<std::string> m3u_url(NodeId home, ItemId container);
 
   /// Null if no visit runs.
   [[nodiscard]] const Visit* current();
@@ -69,6 +70,7 @@ class VisitService final {
   [[nodiscard]] Result<void> begin(const VisitRequest& request, const FolderChoice& choice);
   [[nodiscard]] bool admit(const std::string& address, const std::string& user_agent);
   void observe();
+  Task<> observe_homes();
   void tick();
 
   http::EventLoop& loop_;
@@ -76,9 +78,8 @@ class VisitService final {
   media::MediaSource& whole_;
   Options options_;
   VisitSource narrowed_;
-  std::shared_ptr<Visit> visit_;  ///< Replies hold weak references only.
+  std::unique_ptr<Visit> visit_;
   std::optional<EndReason> last_end_;
-  bool awaits_homes_ = false;
 };
 
 /// The word for `reason` in the API and in logs.

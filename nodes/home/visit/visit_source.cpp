@@ -2,6 +2,7 @@
 
 #include "messages/home/library_question.hpp"
 #include "messages/home/views.hpp"
+#include "nodes/home/media/library.hpp"
 
 #include <algorithm>
 #include <charconv>
@@ -27,8 +28,7 @@ bool is_private_view(const ItemId& id) {
 }
 
 /// The page of `all` that `query` asks for. Its cursors are offsets.
-template <class Query>
-Result<home::LibraryAnswer> page_of(const home::ItemsPage& all, const Query& query) {
+Result<home::LibraryAnswer> page_of(const home::ItemsPage& all, const home::BrowseItems& query) {
   std::size_t at = query.options.offset;
   const auto* end = query.cursor.data() + query.cursor.size();
   if (std::from_chars(query.cursor.data(), end, at).ptr != end) {
@@ -69,7 +69,7 @@ void VisitSource::homes(media::Reply<client::HomesView> reply) {
       std::erase_if(view.value().homes,
                     [this](const auto& each) { return !scope_.contains(each.home); });
     }
-    done(view);
+    done(std::move(view));
   });
 }
 
@@ -77,112 +77,78 @@ void VisitSource::refuse(const Answer& reply, const Error& error) {
   loop_.post([reply, error] { reply(error); });
 }
 
-void VisitSource::ask_without_private_data(const NodeId& home,
-                                           const home::LibraryQuestion& question,
-                                           const media::Reply<home::ItemsPage>& reply) {
-  whole_.ask(home, question, [this, reply](Result<home::LibraryAnswer> answer) {
-    if (!answer) {
-      reply(answer.error());
-      return;
-    }
-    auto* page = std::get_if<home::ItemsPage>(&answer.value());
-    if (page == nullptr) {
-      reply(Error{ErrorCode::message_malformed, {}});
-      return;
-    }
-    std::erase_if(page->items, [this](const home::Item& item) {
-      const bool is_shown =
-          revealed_.contains(item.id) ||
-          (shown_playlists_ == Playlists::of_the_family && item.context.playlist.is_shared);
-      return item.collection == home::Collection::playlist && !is_shown;
-    });
-    for (auto& item : page->items) {
-      item.context.marks = {};
-      item.context.film.progress = {};
-      if (is_private_view(item.id)) {
-        item.context = {};
-        item.duration_ms = 0;
-      }
-      // A playlist may stop being shown.
-      if (item.kind == home::ItemKind::container && item.collection != home::Collection::playlist &&
-          public_containers_.size() < public_containers_max) {
-        public_containers_.insert(item.id);
-      }
-    }
-    reply(std::move(*page));
+void VisitSource::hide_private_data(home::ItemsPage& page) {
+  std::erase_if(page.items, [this](const home::Item& item) {
+    const bool is_shown =
+        revealed_.contains(item.id) ||
+        (shown_playlists_ == Playlists::of_the_family && item.context.playlist.is_shared);
+    return item.collection == home::Collection::playlist && !is_shown;
   });
+  for (auto& item : page.items) {
+    item.context.marks = {};
+    item.context.film.progress = {};
+    if (is_private_view(item.id)) {
+      item.context = {};
+      item.duration_ms = 0;
+    }
+    // A playlist may stop being shown.
+    if (item.kind == home::ItemKind::container && item.collection != home::Collection::playlist &&
+        public_containers_.size() < public_containers_max) {
+      public_containers_.insert(item.id);
+    }
+  }
 }
 
 /// The home lists playlist files among the account's playlists, so offsets and totals are only
 /// right if the whole list is filtered.
-template <class Query>
-void VisitSource::list_playlist_files(const NodeId& home, const Query& query,
-                                      const home::ItemsPage& so_far, const Answer& reply) {
-  auto next = query;
-  next.cursor = so_far.next;
-  next.limit = limits::page_items_max;
-  next.options.offset = 0;
-  ask_without_private_data(
-      home, next, [this, home, query, so_far, reply](Result<home::ItemsPage> page) {
-        if (!page) {
-          reply(page.error());
-          return;
-        }
-        auto& all = page.value();
-        all.items.insert(all.items.begin(), so_far.items.begin(), so_far.items.end());
-        if (all.next.empty() || all.items.size() >= home::playlist_items_max) {
-          reply(page_of(all, query));
-        } else {
-          list_playlist_files(home, query, all, reply);
-        }
-      });
+Task<home::LibraryAnswer> VisitSource::list_playlist_files(NodeId home, home::BrowseItems query,
+                                                           std::string words) {
+  media::Pages pages({whole_, home}, {query.parent, {}, UINT32_MAX, query.options, query.within},
+                     std::move(words));
+  pages.list.options.offset = 0;
+  home::ItemsPage files;
+  while (!pages.is_over() && files.items.size() < home::playlist_items_max) {
+    co_await pages.next();
+    hide_private_data(pages.page);
+    files.items.append_range(pages.page.items);
+  }
+  files.revision = pages.page.revision;
+  co_return page_of(files, query);
 }
 
 template <class Query>
-void VisitSource::list(const NodeId& home, const Query& query, const Answer& reply) {
-  const auto forward = [this, home, query, reply] {
-    const bool is_hidden = is_private_view(query.parent);
-    ask_without_private_data(home, query, [reply, is_hidden](Result<home::ItemsPage> page) {
-      if (!page) {
-        reply(page.error());
-      } else if (is_hidden) {
-        reply(home::LibraryAnswer(home::ItemsPage{{}, {}, 0, page.value().revision}));
-      } else {
-        reply(home::LibraryAnswer(std::move(page.value())));
-      }
-    });
-  };
+Task<home::LibraryAnswer> VisitSource::list(NodeId home, Query query, std::string words) {
   const auto& parent = query.parent;
   if (parent == home::view_id(home::View::playlists)) {
-    list_playlist_files(home, query, {}, reply);
-  } else if (parent.is_zero() || home::view_with_id(parent) ||
-             public_containers_.contains(parent)) {
-    forward();
-  } else {
-    show(home, parent, [forward, reply](const Result<home::Item>& shown) {
-      shown ? forward() : reply(shown.error());
-    });
+    home::BrowseItems wanted{parent, query.cursor, query.limit, query.options, query.within};
+    co_return co_await list_playlist_files(home, std::move(wanted), std::move(words));
   }
+  if (!parent.is_zero() && !home::view_with_id(parent) && !public_containers_.contains(parent)) {
+    co_await media::Library(*this, home).show(parent);  // It fails for a private playlist.
+  }
+  auto page = co_await media::Library(whole_, home).ask(query);
+  hide_private_data(page);
+  if (is_private_view(parent)) {
+    page = {{}, {}, 0, page.revision};
+  }
+  co_return home::LibraryAnswer(std::move(page));
 }
 
-void VisitSource::look_up(const NodeId& home, const home::ShowItem& query, const Answer& reply) {
-  const auto on_item = [this, home, query, reply](const Result<home::ItemsPage>& page) {
-    if (!page) {
-      reply(page.error());
-    } else if (page.value().items.empty()) {
-      reply(outside_visit());
-    } else if (query.item != home::view_id(home::View::playlists)) {
-      reply(home::LibraryAnswer(page.value()));
-    } else {
-      browse(home, {query.item, {}, 1}, [shown = page.value(), reply](const auto& files) mutable {
-        shown.items.front().context.child_count = files ? files.value().total : 0;
-        reply(home::LibraryAnswer(shown));
-      });
-    }
-  };
-  ask_without_private_data(home, query, on_item);
+Task<home::LibraryAnswer> VisitSource::look_up(NodeId home, home::ShowItem query) {
+  auto page = co_await media::Library(whole_, home).ask(query);
+  hide_private_data(page);
+  if (page.items.empty()) {
+    co_return outside_visit();
+  }
+  if (query.item == home::view_id(home::View::playlists)) {
+    const home::BrowseItems first{query.item, {}, 1};
+    const auto files = co_await media::Library(*this, home).browse(first).result();
+    page.items.front().context.child_count = files ? files.value().total : 0;
+  }
+  co_return home::LibraryAnswer(std::move(page));
 }
 
+/// Each of these tasks waits for the source below, so none replies inside the call.
 void VisitSource::ask(const NodeId& home, const home::LibraryQuestion& question, Answer reply) {
   const auto chosen = scope_.find(home);
   const auto narrowed = [&chosen](auto query) {
@@ -192,11 +158,11 @@ void VisitSource::ask(const NodeId& home, const home::LibraryQuestion& question,
   if (chosen == scope_.end()) {
     refuse(reply, {ErrorCode::home_unknown, "this home is not part of the visit"});
   } else if (const auto* browsing = std::get_if<home::BrowseItems>(&question)) {
-    list(home, narrowed(*browsing), reply);
+    list(home, narrowed(*browsing), {}).then(std::move(reply));
   } else if (const auto* searching = std::get_if<home::SearchItems>(&question)) {
-    list(home, narrowed(*searching), reply);
+    list(home, narrowed(*searching), searching->query).then(std::move(reply));
   } else if (const auto* showing = std::get_if<home::ShowItem>(&question)) {
-    look_up(home, narrowed(*showing), reply);
+    look_up(home, narrowed(*showing)).then(std::move(reply));
   } else {
     refuse(reply, {ErrorCode::not_allowed, "a visit may only browse, search and play"});
   }

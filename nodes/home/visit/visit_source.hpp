@@ -7,6 +7,7 @@
 #include <map>
 #include <memory>
 #include <set>
+#include <string>
 #include <vector>
 
 namespace hearth::visit {
@@ -40,14 +41,12 @@ class VisitSource final : public media::MediaSource {
   using Answer = media::Reply<home::LibraryAnswer>;
 
   void refuse(const Answer& reply, const Error& error);
-  void ask_without_private_data(const NodeId& home, const home::LibraryQuestion& question,
-                                const media::Reply<home::ItemsPage>& reply);
-  void look_up(const NodeId& home, const home::ShowItem& query, const Answer& reply);
+  void hide_private_data(home::ItemsPage& page);
+  Task<home::LibraryAnswer> look_up(NodeId home, home::ShowItem query);
   template <class Query>
-  void list(const NodeId& home, const Query& query, const Answer& reply);
-  template <class Query>
-  void list_playlist_files(const NodeId& home, const Query& query, const home::ItemsPage& so_far,
-                           const Answer& reply);
+  Task<home::LibraryAnswer> list(NodeId home, Query query, std::string words);
+  Task<home::LibraryAnswer> list_playlist_files(NodeId home, home::BrowseItems query,
+                                                std::string words);
 
   http::EventLoop& loop_;
   media::MediaSource& whole_;
