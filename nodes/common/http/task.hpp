@@ -312,10 +312,10 @@ class TaskScope {
 };
 
 /// Calls `start` with each index below `count`, and gives the values of its tasks in that order. At
-/// most 16 are pending at a time, so that one request cannot fill the home's queue.
+/// most `pending_max` are pending at a time, so that one request cannot fill the home's queue.
 template <class T>
-Task<std::vector<T>> all(std::size_t count, std::function<Task<T>(std::size_t)> start) {
-  constexpr std::size_t pending_max = 16;
+Task<std::vector<T>> all(std::size_t count, std::function<Task<T>(std::size_t)> start,
+                         std::size_t pending_max = 16) {
   std::vector<Task<T>> tasks;
   std::vector<T> values;
   while (values.size() < count) {

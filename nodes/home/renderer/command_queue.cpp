@@ -17,7 +17,10 @@ void CommandQueue::submit(const Done& done, Work work) {
   }
   commands_.push_back({std::move(work), done});
   if (commands_.size() == 1) {
-    run_next();
+    // A run that has ended must not replace one that its `on_idle_` has caused.
+    if (auto task = run(); task.is_pending()) {
+      running_ = std::move(task);
+    }
   }
 }
 
@@ -27,32 +30,26 @@ void CommandQueue::poll_soon() {
   }
 }
 
-void CommandQueue::run_next() {
+Task<> CommandQueue::run() {
   timer_.reset();
-  if (commands_.empty()) {
-    if (const auto delay = on_idle_()) {
-      timer_ = loop_.after(*delay, [this] { poll_soon(); });
-    }
-    return;
-  }
-  poll_([this](const Result<void>& polled) {
-    if (!polled) {
+  while (!commands_.empty()) {
+    auto outcome = co_await poll_().result();
+    if (!outcome) {
       for (; !commands_.empty(); commands_.pop_front()) {
-        commands_.front().done(polled);
+        commands_.front().done(outcome);
       }
-      run_next();
-    } else if (const auto work = commands_.front().work) {
-      work([this](const Result<void>& outcome) { finish(outcome); });
-    } else {
-      finish({});
+      break;
     }
-  });
-}
-
-void CommandQueue::finish(const Result<void>& outcome) {
-  commands_.front().done(outcome);
-  commands_.pop_front();
-  run_next();
+    if (is_awaited()) {
+      outcome = co_await commands_.front().work().result();
+    }
+    commands_.front().done(outcome);
+    commands_.pop_front();
+  }
+  if (const auto delay = on_idle_()) {
+    timer_ = loop_.after(*delay, [this] { poll_soon(); });
+  }
+  co_return {};
 }
 
 }  // namespace hearth::renderer

@@ -371,21 +371,23 @@ void ControlPoint::search(const std::vector<dlna::LanInterface>& lans) {
   glib_.post([upnp = upnp_, lans] { upnp->search(lans); });
 }
 
-void ControlPoint::call(const Renderer& target, const Action& action,
-                        const media::Reply<Outputs>& reply) {
+Task<Outputs> ControlPoint::call(const Renderer& target, const Action& action) {
   const auto number = ++calls_;
   const auto give_up = [this, number, target] { finish(number, no_answer_from(target)); };
-  pending_[number] = {reply, loop_.after(action.deadline, give_up)};
+  auto answer = Task<Outputs>::of_reply([&](media::Reply<Outputs> reply) {
+    pending_[number] = {std::move(reply), loop_.after(action.deadline, give_up)};
+  });
   const auto hand_back = [this, &loop = loop_, number](const Result<Outputs>& outcome) {
     loop.post([this, number, outcome] { finish(number, outcome); });
   };
   glib_.post([upnp = upnp_, number, wanted = SoapCall{target, action, hand_back}] {
     upnp->call(number, wanted);
   });
+  return answer;
 }
 
-void ControlPoint::describe_volume(const Renderer& target, const media::Reply<Outputs>& reply) {
-  call(target, {.name = volume_description, .service = Service::rendering}, reply);
+Task<Outputs> ControlPoint::describe_volume(const Renderer& target) {
+  return call(target, {.name = volume_description, .service = Service::rendering});
 }
 
 void ControlPoint::finish(std::uint64_t number, const Result<Outputs>& outcome) {

@@ -61,16 +61,17 @@ class ControlPoint final {
   void search(const std::vector<dlna::LanInterface>& lans);
   /// Errors: `unreachable` without an answer; `not_convertible` if the renderer refuses. An
   /// AVTransport action without results may also fail with `overloaded` if the renderer is busy,
-  /// and with `outcome_unknown` if it gives no reason (UPnP error 501).
-  void call(const Renderer& target, const Action& action, const media::Reply<Outputs>& reply);
-  /// Replies with the minimum and the maximum of the volume, as the description of RenderingControl
+  /// and with `outcome_unknown` if it gives no reason (UPnP error 501). The task keeps no
+  /// reference to the arguments.
+  Task<Outputs> call(const Renderer& target, const Action& action);
+  /// Gives the minimum and the maximum of the volume, as the description of RenderingControl
   /// states them. Errors: `unreachable` and `not_convertible`.
-  void describe_volume(const Renderer& target, const media::Reply<Outputs>& reply);
+  Task<Outputs> describe_volume(const Renderer& target);
 
  private:
   class Upnp;
   struct Pending {
-    media::Reply<Outputs> reply;
+    media::Reply<Outputs> reply;  ///< It ends a task, so it must stay on the loop's thread.
     std::shared_ptr<void> timer;
   };
   void finish(std::uint64_t number, const Result<Outputs>& outcome);

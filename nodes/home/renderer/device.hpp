@@ -1,7 +1,6 @@
 #pragma once
 
 #include "nodes/home/dlna/media_server.hpp"
-#include "nodes/home/renderer/command_queue.hpp"
 #include "nodes/home/renderer/control_point.hpp"
 #include "nodes/home/renderer/play_queue.hpp"
 #include "nodes/home/renderer/track_wishes.hpp"
@@ -26,8 +25,8 @@ struct Overlay {
   friend bool operator==(const Overlay&, const Overlay&) = default;
 };
 
-/// Device is what a `Player` plays on: a UPnP renderer or a browser's screen. Make one call at a
-/// time. A reply may come from inside the call. Errors: `unreachable` if the device is silent,
+/// Device is what a `Player` plays on: a UPnP renderer or a browser's screen. Await one task at a
+/// time. A task may end inside the call. Errors: `unreachable` if the device is silent,
 /// `overloaded` if it stays busy, and `not_convertible` if it refuses.
 class Device {
  public:
@@ -47,31 +46,31 @@ class Device {
   [[nodiscard]] virtual bool draws_overlay() const { return false; }
   /// It may be called at any time.
   virtual void set_overlay(const Overlay& /*overlay*/) {}
-  virtual void poll(const media::Reply<Observation>& reply) = 0;
+  virtual Task<Observation> poll() = 0;
   /// Learns what it plays. Call it before the first offer of a queue.
-  virtual void prepare(const Done& done) = 0;
+  virtual Task<> prepare() = 0;
   /// False if `prepare` has found it to be a speaker.
   [[nodiscard]] virtual bool shows_films() const { return true; }
 
   /// Makes the URL for `start` or `set_next`. A converted film may begin before `from`.
-  virtual void offer(const NodeId& home, const home::Item& item, const TrackWishes& wishes,
-                     Millis from, const media::Reply<dlna::Offer>& reply) = 0;
+  virtual Task<dlna::Offer> offer(const NodeId& home, const home::Item& item,
+                                  const TrackWishes& wishes, Millis from) = 0;
   [[nodiscard]] virtual bool has_fetched(const ItemId& item) const = 0;
   /// All URLs die.
   virtual void withdraw() = 0;
 
   /// Plays the offer. Many devices accept this only after `stop`.
-  virtual void start(const dlna::Offer& offer, const Done& done) = 0;
+  virtual Task<> start(const dlna::Offer& offer) = 0;
   /// Names the track that follows without a gap. Many devices refuse. An offer without a URL
   /// withdraws the one that was named.
-  virtual void set_next(const dlna::Offer& offer, const Done& done) = 0;
-  virtual void play(const Done& done) = 0;
-  virtual void pause(const Done& done) = 0;
+  virtual Task<> set_next(const dlna::Offer& offer) = 0;
+  virtual Task<> play() = 0;
+  virtual Task<> pause() = 0;
   /// Also withdraws the next track. A device that holds nothing is no error.
-  virtual void stop(const Done& done) = 0;
-  virtual void seek(Millis position, const Done& done) = 0;
-  /// Sets the volume if `percent` is given, and replies with what the device then has.
-  virtual void volume(std::optional<unsigned> percent, const media::Reply<unsigned>& reply) = 0;
+  virtual Task<> stop() = 0;
+  virtual Task<> seek(Millis position) = 0;
+  /// Sets the volume if `percent` is given, and gives what the device then has.
+  virtual Task<unsigned> volume(std::optional<unsigned> percent) = 0;
 };
 
 }  // namespace hearth::renderer

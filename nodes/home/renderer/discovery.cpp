@@ -129,9 +129,10 @@ void Discovery::find(const std::string& typed, const media::Reply<Renderer>& rep
   // A search is needed only if the known renderer has gone or has changed its address or port.
   lookups_[number] = {typed, reply, loop_.after(probe_time + search_time, conclude)};
   const Action probe{.name = "GetTransportInfo", .deadline = probe_time};
-  control_.call(earlier.value(), probe, [this, number, earlier](const Result<Outputs>& answer) {
-    answer ? settle(number, earlier) : search();
-  });
+  control_.call(earlier.value(), probe)
+      .then([this, number, earlier](const Result<Outputs>& answer) {
+        answer ? settle(number, earlier) : search();
+      });
 }
 
 void Discovery::on_found(const Renderer& found) {
@@ -140,11 +141,11 @@ void Discovery::on_found(const Renderer& found) {
     return;
   }
   // A lookup of such a speaker waits for the end of the search, which finds its whole group.
-  control_.call(found, {"GetPositionInfo", {}, {"TrackURI"}},
-                [this, speaker = found](const Result<Outputs>& track) mutable {
-                  speaker.coordinator = track ? coordinator_in(track.value()[0]) : "";
-                  known_[speaker.id] = {speaker, http::EventLoop::now()};
-                });
+  control_.call(found, {"GetPositionInfo", {}, {"TrackURI"}})
+      .then([this, speaker = found](const Result<Outputs>& track) mutable {
+        speaker.coordinator = track ? coordinator_in(track.value()[0]) : "";
+        known_[speaker.id] = {speaker, http::EventLoop::now()};
+      });
 }
 
 void Discovery::add(const Renderer& found) {

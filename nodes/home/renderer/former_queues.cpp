@@ -32,9 +32,8 @@ void FormerQueues::note_order(const Listener& sender) {
   }
 }
 
-void FormerQueues::find_starter(const PlayRequest& request,
-                                std::function<void(const Listener&)> reply) const {
-  const auto& sender = request.listener;
+Task<Listener> FormerQueues::look_up(const PlayRequest& request) const {
+  const auto sender = request.listener;
   const auto ids = request.order.ids.value_or(std::vector<ItemId>{});
   const IdSet items(ids.begin(), ids.end());
   const auto former = std::ranges::find_if(queues_, [&](const Former& each) {
@@ -42,26 +41,20 @@ void FormerQueues::find_starter(const PlayRequest& request,
            http::EventLoop::now() - each.ordered_at < former_queue_life;
   });
   if (ids.empty() || former == queues_.end()) {
-    reply(sender);
-    return;
+    co_return sender;
   }
+  const auto starter = former->starter;
+  const Listener as_sender{request.wish.home, sender.login};
+  const Listener as_starter{request.wish.home, starter.login};
+  const IdSet first{ids.at(request.order.index.value_or(0))};
   // The queue will play in the starter's scope, which must not show the sender anything more.
-  const auto by_sender = std::make_shared<Inspection>(source_, request.wish.home, sender.login);
-  const auto by_starter =
-      std::make_shared<Inspection>(source_, request.wish.home, former->starter.login);
-  by_sender->unasked = home::rights_of(sender.login).is_owner() ? IdSet() : items;
-  by_starter->unasked = {ids.at(request.order.index.value_or(0))};
-  by_sender->done = [by_starter, sender, starter = former->starter, alive = std::weak_ptr(alive_),
-                     answer = std::move(reply)](const Inspection& seen, const Result<void>& asked) {
-    by_starter->done = [sender, starter, alive, answer, sees_all = asked && seen.hidden.empty()](
-                           const Inspection& starters, const Result<void>& outcome) {
-      if (!alive.expired()) {
-        answer(sees_all && outcome && starters.hidden.empty() ? starter : sender);
-      }
-    };
-    by_starter->run();
+  const auto checked = home::rights_of(sender.login).is_owner() ? IdSet() : items;
+  const auto by_sender = co_await inspect(source_, as_sender, checked).result();
+  const auto by_starter = co_await inspect(source_, as_starter, first).result();
+  const auto sees_all = [](const Result<Inspection>& seen) {
+    return seen && seen.value().hidden.empty();
   };
-  by_sender->run();
+  co_return sees_all(by_sender) && sees_all(by_starter) ? starter : sender;
 }
 
 }  // namespace hearth::renderer

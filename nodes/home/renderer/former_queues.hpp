@@ -5,8 +5,6 @@
 #include "nodes/home/renderer/play_request.hpp"
 
 #include <deque>
-#include <functional>
-#include <memory>
 
 namespace hearth::renderer {
 
@@ -20,10 +18,10 @@ class FormerQueues {
       : source_(source), queue_(queue) {}
 
   void note_order(const Listener& sender);
-  /// Replies with the starter of the remembered queue that has all items of `request`. It replies
-  /// with the request's own listener if there is none, if that listener does not see every item, or
-  /// if the starter no longer sees the first to play. A destroyed object does not reply.
-  void find_starter(const PlayRequest& request, std::function<void(const Listener&)> reply) const;
+  /// Gives the starter of the remembered queue that has all items of `request`. It gives the
+  /// request's own listener if there is none, if that listener does not see every item, or if the
+  /// starter no longer sees the first to play. It never fails, and is bound to this object's scope.
+  Task<Listener> find_starter(const PlayRequest& request) { return scope_.bind(look_up(request)); }
 
  private:
   struct Former {
@@ -33,10 +31,12 @@ class FormerQueues {
     Instant ordered_at;
   };
 
+  Task<Listener> look_up(const PlayRequest& request) const;
+
   const ListenerSource& source_;
   const PlayQueue& queue_;
   std::deque<Former> queues_;  ///< The latest first.
-  std::shared_ptr<void> alive_ = std::make_shared<bool>();
+  TaskScope scope_;
 };
 
 }  // namespace hearth::renderer

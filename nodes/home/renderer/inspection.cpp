@@ -1,33 +1,46 @@
 #include "nodes/home/renderer/inspection.hpp"
 
+#include "nodes/home/media/library.hpp"
 #include "nodes/home/renderer/player_errors.hpp"
 
 #include <utility>
+#include <vector>
 
 namespace hearth::renderer {
 
-void Inspection::run() {
-  constexpr std::size_t questions_max = 32;
-  for (; done && open_ < questions_max && !unasked.empty(); ++open_) {
-    const auto id = unasked.extract(unasked.begin()).value();
-    source->show(home, id,
-                 [self = shared_from_this(), id](const auto& item) { self->take(id, item); });
+namespace {
+
+/// Gives whether the entry is shown. Its item is dropped unless it is one of `to_describe`.
+Task<bool> inspect_entry(media::Library library, ItemId id, const IdSet& to_describe,
+                         Inspection& seen) {
+  auto item = co_await library.show(id).result();
+  if (is_outage(item)) {
+    co_return item.error();
   }
-  if (done && open_ == 0) {
-    std::exchange(done, nullptr)(*this, {});
+  const bool is_shown = item && item.value().kind != home::ItemKind::container;
+  if (!is_shown) {
+    seen.hidden.insert(id);
+  } else if (to_describe.contains(id)) {
+    seen.described.emplace(id, std::move(item.value()));
   }
+  co_return is_shown;
 }
 
-void Inspection::take(const ItemId& id, const Result<home::Item>& item) {
-  --open_;
-  if (is_outage(item) && done) {
-    std::exchange(done, nullptr)(*this, item.error());
-  } else if (!item || item.value().kind == home::ItemKind::container) {
-    hidden.insert(id);
-  } else if (to_describe.contains(id)) {
-    described.emplace(id, item.value());
-  }
-  run();
+}  // namespace
+
+Task<Inspection> inspect(const ListenerSource& output, const Listener& viewer, const IdSet& ids,
+                         IdSet to_describe) {
+  const auto source = output.view_of(viewer);
+  const media::Library library(*source, viewer.home);
+  const std::vector<ItemId> asked(ids.begin(), ids.end());
+  Inspection seen;
+  const auto ask = [&](std::size_t at) {
+    return inspect_entry(library, asked[at], to_describe, seen);
+  };
+  // A queue has thousands of entries, and at a gateway each question takes a round trip.
+  constexpr std::size_t questions_max = 32;
+  co_await all<bool>(asked.size(), ask, questions_max);
+  co_return seen;
 }
 
 }  // namespace hearth::renderer

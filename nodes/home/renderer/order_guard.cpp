@@ -3,7 +3,6 @@
 #include "nodes/home/renderer/inspection.hpp"
 
 #include <iterator>
-#include <utility>
 
 namespace hearth::renderer {
 
@@ -28,54 +27,33 @@ Error plays_hidden_entry() {
 
 }  // namespace
 
-void OrderGuard::admit_start(std::size_t index, const Done& done, std::function<void()> go_on) {
+Task<> OrderGuard::admit_start(std::size_t index) const {
   auto list = queue_.list();
   list.index = index;
-  admit(list, true, done, std::move(go_on));
+  return admit(list, true);
 }
 
-void OrderGuard::admit(const TrackList& list, bool starts, const Done& done,
-                       std::function<void()> go_on) {
-  const auto& login = sender().login;
-  const auto& starter = source_.listener().login;
-  if (list.ids.empty() || login.id == starter.id || home::rights_of(login).is_owner()) {
-    go_on();
-    return;
+Task<> OrderGuard::admit(const TrackList& list, bool starts) const {
+  const Listener orderer{home_, sender().login};
+  const Listener starter{home_, source_.listener().login};
+  const auto& login = orderer.login;
+  if (list.ids.empty() || login.id == starter.login.id || home::rights_of(login).is_owner()) {
+    co_return {};
   }
-  const auto by_sender = std::make_shared<Inspection>(source_, home_, login);
-  by_sender->unasked = entries_to_come(list);
+  auto caused = entries_to_come(list);
   // Nothing is to come in a queue that somebody else has paused, until this order starts it.
   const bool runs =
       queue_.state() == PlayState::paused ? paused_by_ == login.id : queue_.is_loaded();
   for (const auto& id : runs || !starts ? entries_to_come(queue_.list()) : IdSet()) {
-    by_sender->unasked.erase(id);
+    caused.erase(id);
   }
   if (starts) {
-    by_sender->unasked.insert(list.ids.at(list.index));
+    caused.insert(list.ids.at(list.index));
   }
+  const auto by_sender = co_await inspect(source_, orderer, caused);
   // An entry that the starter does not see either, such as a deleted file, is merely skipped.
-  const auto by_starter = std::make_shared<Inspection>(source_, home_, starter);
-  by_sender->done = [by_starter, done, go_on = std::move(go_on), alive = std::weak_ptr(sender_)](
-                        const Inspection& senders, const Result<void>& asked) {
-    by_starter->unasked = asked ? senders.hidden : IdSet();
-    by_starter->done = [done, go_on, alive, asked, hidden = senders.hidden](
-                           const Inspection& starters, const Result<void>& outcome) {
-      if (alive.expired()) {
-        return;  // The player's screen has ended.
-      }
-      if (!asked) {
-        done(asked);
-      } else if (!outcome) {
-        done(outcome);
-      } else if (starters.hidden == hidden) {
-        go_on();
-      } else {
-        done(plays_hidden_entry());
-      }
-    };
-    by_starter->run();
-  };
-  by_sender->run();
+  const auto by_starter = co_await inspect(source_, starter, by_sender.hidden);
+  co_return by_starter.hidden == by_sender.hidden ? Result<void>() : plays_hidden_entry();
 }
 
 }  // namespace hearth::renderer

@@ -1,10 +1,8 @@
 #pragma once
 
-#include "nodes/home/renderer/command_queue.hpp"
 #include "nodes/home/renderer/listener_source.hpp"
 #include "nodes/home/renderer/play_queue.hpp"
 
-#include <functional>
 #include <memory>
 
 namespace hearth::renderer {
@@ -29,11 +27,12 @@ class OrderGuard {
     paused_by_ = queue_.state() == PlayState::paused ? paused_by_ : home::GrantId{};
   }
 
-  /// Calls `go_on` if the sender may play the queue from its entry `index`, and otherwise `done`
-  /// with `not_allowed` or the home's error.
-  void admit_start(std::size_t index, const Done& done, std::function<void()> go_on);
-  /// Likewise for making `list` the queue, whose current entry begins anew if it `starts`.
-  void admit(const TrackList& list, bool starts, const Done& done, std::function<void()> go_on);
+  /// Succeeds if the sender may play the queue from its entry `index`.
+  /// Errors: `not_allowed`, and those of the home.
+  Task<> admit_start(std::size_t index) const;
+  /// Likewise for making `list` the queue, whose current entry begins anew if it `starts`. The task
+  /// uses `list` only before it first waits.
+  Task<> admit(const TrackList& list, bool starts) const;
 
  private:
   const ListenerSource& source_;

@@ -23,11 +23,8 @@ Result<void> read_ids(const nlohmann::json& body, const char* name,
   }
   auto& read = ids.emplace();
   for (const auto& text : body.value(name, std::vector<std::string>{})) {
-    const auto id = text.empty() ? ItemId{} : gateway::item_of(text);
-    if (!id) {
-      return id.error();
-    }
-    read.push_back(id.value());
+    HEARTH_TRY_VALUE(id, text.empty() ? ItemId{} : gateway::item_of(text));
+    read.push_back(id);
   }
   return {};
 }
@@ -40,31 +37,26 @@ Result<media::PlayWish> read_wish(const nlohmann::json& body, const NodeId& usua
   if (!body.contains("home") && usual_home.is_zero()) {
     return Error{ErrorCode::value_invalid, "the body needs \"home\""};
   }
-  const auto item = gateway::item_of(body.value("item", to_text(home::view_id(home::View::queue))));
-  const auto from = body.contains("from") ? gateway::item_of(body.value("from", "")) : ItemId{};
-  const auto home = gateway::home_of({{"home", body.value("home", to_text(usual_home))}});
-  if (!item || !from || !home) {
-    return !item ? item.error() : !from ? from.error() : home.error();
-  }
-  media::PlayWish wish{home.value(), item.value(), {}, from.value(), body.value("day", "")};
+  HEARTH_TRY_VALUE(item,
+                   gateway::item_of(body.value("item", to_text(home::view_id(home::View::queue)))));
+  HEARTH_TRY_VALUE(from,
+                   body.contains("from") ? gateway::item_of(body.value("from", "")) : ItemId{});
+  HEARTH_TRY_VALUE(home, gateway::home_of({{"home", body.value("home", to_text(usual_home))}}));
+  media::PlayWish wish{home, item, {}, from, body.value("day", "")};
   if (body.contains("resume")) {
     wish.resumes = body.value("resume", false);
   }
   wish.may_resume_film = !body.contains("item") && !body.contains("index") && wish.from.is_zero();
-  const auto is_day = gateway::check_day(wish.day);
-  return is_day ? Result<media::PlayWish>(wish) : is_day.error();
+  HEARTH_TRY(gateway::check_day(wish.day));
+  return wish;
 }
 
 }  // namespace
 
 Result<ListEdit> read_list_edit(const nlohmann::json& body) {
   ListEdit edit;
-  for (const auto& read :
-       {read_ids(body, "items", edit.ids), read_ids(body, "unshuffled", edit.unshuffled)}) {
-    if (!read) {
-      return read.error();
-    }
-  }
+  HEARTH_TRY(read_ids(body, "items", edit.ids));
+  HEARTH_TRY(read_ids(body, "unshuffled", edit.unshuffled));
   if (body.contains("index")) {
     edit.index = body.value("index", 0U);
   }

@@ -1,6 +1,7 @@
 #include "nodes/home/renderer/playback_json.hpp"
 
 #include "nodes/common/http/problem.hpp"
+#include "nodes/common/http/serve.hpp"
 #include "nodes/common/support/text/time_text.hpp"
 #include "nodes/home/api/api.hpp"
 #include "nodes/home/api/item_json.hpp"
@@ -71,6 +72,13 @@ http::Response playback_response(const PlaybackJson& playback, const Result<void
   return response;
 }
 
+Task<> refuse_on_error(Caller caller, Task<> handler) {
+  if (const auto handled = co_await std::move(handler).result(); !handled) {
+    caller.refuse(handled.error());
+  }
+  co_return {};
+}
+
 }  // namespace
 
 PlaybackJson renderer_json(const Renderer& shown) {
@@ -118,6 +126,10 @@ void Caller::refuse(Error why) const {
   exchange->respond(http::problem_of(why));
 }
 
+void Caller::serve(Task<> handler) const {
+  http::serve(exchange, refuse_on_error(*this, std::move(handler)));
+}
+
 void Caller::answer(Player& player, const Result<void>& outcome) const {
   if (!outcome && is_stale_revision(outcome.error())) {
     exchange->respond(http::problem(409, "queue_changed", outcome.error().detail));
@@ -152,7 +164,7 @@ void Caller::answer(Player& player, const Result<void>& outcome) const {
     send(is_described ? Result<home::Item>(queue.current()) : Error{ErrorCode::item_unknown, ""});
   } else {
     const auto source = player.source().view_of({player.home_id(), listener.login});
-    source->show(player.home_id(), queue.current().id, send);
+    media::Library(*source, player.home_id()).show(queue.current().id).then(send);
   }
 }
 

@@ -22,6 +22,8 @@ struct Caller {
       const NodeId& home) const;
   /// Answers with a problem, which names no title unless the caller sees the whole library.
   void refuse(Error why) const;
+  /// Runs `handler` as `http::serve` does, and refuses with its error.
+  void serve(Task<> handler) const;
   /// Answers with the playback as it is now. A failed `outcome` is answered as a problem, which
   /// carries the playback if the output has gone.
   void answer(Player& player, const Result<void>& outcome = {}) const;

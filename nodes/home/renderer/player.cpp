@@ -4,7 +4,6 @@
 #include "nodes/common/support/text/time_text.hpp"
 #include "nodes/home/media/chapter_rule.hpp"
 #include "nodes/home/media/progress_rule.hpp"
-#include "nodes/home/media/reply_deadline.hpp"
 #include "nodes/home/renderer/clock_text.hpp"
 
 #include <chrono>
@@ -25,6 +24,31 @@ std::uint32_t shuffle_seed() {
   return static_cast<std::uint32_t>(seal::random_u64());
 }
 
+/// The work of a command that has nothing to wait for.
+Task<> no_work() {
+  co_return {};
+}
+
+Task<> report_volume(Task<unsigned> asked, const media::Reply<unsigned>& reply) {
+  const auto level = co_await std::move(asked);
+  reply(level);
+  co_return {};
+}
+
+/// Of a list of ids, only the first track to play is looked up, so that a long list starts as soon
+/// as a short one.
+Result<media::TrackBatch> batch_of(const Result<home::Item>& item, const media::PlayWish& wish) {
+  if (!item) {
+    // The home's own words would name the id, which may be of a queue that somebody has stopped.
+    return is_outage(item) ? item.error() : Error{item.error().code, {}};
+  }
+  if (item.value().kind == home::ItemKind::container) {
+    return Error{ErrorCode::value_invalid, "items must be files: give a folder as item"};
+  }
+  const auto start = wish.resumes == false ? Millis{} : media::start_of(item.value());
+  return media::TrackBatch{.tracks = {item.value()}, .is_last = true, .start = start};
+}
+
 }  // namespace
 
 Player::Player(http::EventLoop& loop, ListenerSource& source, Device& device)
@@ -32,7 +56,7 @@ Player::Player(http::EventLoop& loop, ListenerSource& source, Device& device)
       source_(source),
       remote_(device),
       commands_(
-          loop, [this](const Done& done) { poll(done); }, [this] { return on_idle(); }),
+          loop, [this] { return poll(); }, [this] { return on_idle(); }),
       starts_(loop,
               [this] {
                 return Error{
@@ -75,67 +99,40 @@ void Player::play(PlayRequest request, const Done& done) {
   if (request.listener.is_local()) {
     request.listener.home = request.wish.home;
   }
-  commands_.submit(starts_.hold(done), [this, request](const Done& finish) {
-    if (request.revision && *request.revision != queue_.revision()) {
-      finish(stale_revision());
-      return;
-    }
-    incoming_.reset();
-    incoming_source_ = source_.view_of(request.listener);
-    if (request.order.ids) {
-      play_items(request, finish);
-    } else if (request.wish.may_resume_film) {
-      remote_.prepare(on_success(finish, [this, request, finish] { play_item(request, finish); }));
-    } else {
-      play_item(request, finish);
-    }
-  });
+  commands_.submit(starts_.hold(done), [this, request] { return run_play(request); });
 }
 
-void Player::play_item(const PlayRequest& request, const Done& done) {
-  auto wish = request.wish;
-  wish.wants_one_batch = request.order.index || request.order.shuffles == true;
-  wish.may_resume_film = wish.may_resume_film && remote_.shows_films();
-  incoming_ = std::make_shared<media::TrackCollector>(*incoming_source_, wish, &loop_);
-  incoming_->first([this, request, done](const Result<media::TrackBatch>& batch) {
-    if (batch) {
-      replace_queue(request, batch.value(), done);
-    } else {
-      done(batch.error());
+Task<> Player::run_play(PlayRequest request) {
+  if (request.revision && *request.revision != queue_.revision()) {
+    co_return stale_revision();
+  }
+  Collection rest{source_.view_of(request.listener)};
+  auto& order = request.order;
+  media::TrackBatch batch;
+  if (order.ids) {
+    const bool draws = order.shuffles == true && !order.unshuffled;
+    order.index = order.index.value_or(draws ? shuffle_seed() % order.ids->size() : 0);
+    const media::Library library(*rest.source, request.wish.home);
+    const auto item =
+        co_await media::with_deadline(loop_, library.show(order.ids->at(*order.index))).result();
+    batch = co_await batch_of(item, request.wish);
+  } else {
+    auto wish = request.wish;
+    wish.wants_one_batch = order.index || order.shuffles == true;
+    if (wish.may_resume_film) {
+      co_await remote_.prepare();
+      wish.may_resume_film = remote_.shows_films();
     }
-  });
+    auto collector = std::make_unique<media::TrackCollector>(*rest.source, wish, &loop_);
+    batch = co_await collector->first();
+    rest.collector = batch.is_last ? nullptr : std::move(collector);
+  }
+  co_await replace_queue(request, batch, std::move(rest));
+  co_return {};
 }
 
-/// Only the first track is looked up, so that a long list starts as soon as a short one.
-void Player::play_items(const PlayRequest& request, const Done& done) {
-  const auto& ids = request.order.ids.value_or(std::vector<ItemId>{});
-  const bool draws = request.order.shuffles == true && !request.order.unshuffled;
-  auto pinned = request;
-  const auto index = request.order.index.value_or(draws ? shuffle_seed() % ids.size() : 0);
-  pinned.order.index = index;
-  const auto take = [this, pinned, done,
-                     alive = std::weak_ptr(incoming_source_)](const Described& item) {
-    if (alive.expired()) {
-      return;  // The player's screen has ended.
-    }
-    if (item && item.value().kind != home::ItemKind::container) {
-      const auto start = pinned.wish.resumes == false ? Millis{} : media::start_of(item.value());
-      replace_queue(pinned, {.tracks = {item.value()}, .is_last = true, .start = start}, done);
-    } else if (item) {
-      done(Error{ErrorCode::value_invalid, "items must be files: give a folder as item"});
-    } else if (is_outage(item)) {
-      done(item.error());
-    } else {
-      // The home's own words would name the id, which may be of a queue that somebody has stopped.
-      done(Error{item.error().code, {}});
-    }
-  };
-  incoming_source_->show(request.wish.home, ids.at(index),
-                         media::with_deadline<home::Item>(loop_, take));
-}
-
-void Player::replace_queue(const PlayRequest& request, const media::TrackBatch& batch,
-                           const Done& done) {
+Task<> Player::replace_queue(const PlayRequest& request, const media::TrackBatch& batch,
+                             Collection rest) {
   auto order = request.order;
   auto first = batch.index;
   if (!order.ids) {
@@ -147,67 +144,56 @@ void Player::replace_queue(const PlayRequest& request, const media::TrackBatch& 
       order.ids->push_back(track.id);
     }
   }
-  const auto list = TrackList{}.edited(order, shuffle_seed());
-  if (!list) {
-    done(list.error());
-    return;
-  }
-  if (const auto checked = check_wishes(batch.tracks[first], request.wishes); !checked) {
-    done(checked);
-    return;
-  }
+  const TrackList none;
+  const auto list = co_await none.edited(order, shuffle_seed());
+  const Described track = batch.tracks[first];
+  co_await check_wishes(track.value(), request.wishes);
   const auto start = request.start.value_or(first == batch.index ? batch.start : Millis{});
-  const auto begin = [this, list, track = batch.tracks[first], start, request, done] {
-    remote_.withdraw();
-    if (listener().login.id != request.listener.login.id) {
-      sleep_ = {};
-    }
-    source_.bind(request.listener);
-    home_ = request.wish.home;
-    wishes_ = request.wishes;
-    style_.delay = {};
-    note_touch();
-    loads_paused_ = request.is_paused;
-    queue_.reset(list.value());
-    recorder_.begin_queue(request.list);
-    queue_.select(list.value().index, track, start);
-    recorder_.begin_track();
-    collector_ = std::exchange(incoming_, nullptr);
-    collector_source_ = incoming_source_;
-    collect_more();
-    enter(list.value().index, track, start, done);
-  };
-  incoming_ = batch.is_last ? nullptr : incoming_;
-  remote_.prepare(on_success(done, [this, begin] {
-    if (queue_.is_loaded()) {
-      recorder_.save_position();
-    }
-    collector_.reset();
-    stopped_.reset();
-    problem_.clear();
-    skipped_in_a_row_ = 0;
-    // The old URLs die after the renderer has let go of them, so that it shows no error.
-    remote_.stop([begin](const Result<void>& /*stopped*/) { begin(); });
-  }));
+
+  co_await remote_.prepare();
+  if (queue_.is_loaded()) {
+    recorder_.save_position();
+  }
+  collecting_ = {};
+  stopped_.reset();
+  problem_.clear();
+  skipped_in_a_row_ = 0;
+  // The old URLs die after the renderer has let go of them, so that it shows no error.
+  static_cast<void>(co_await remote_.stop().result());
+  remote_.withdraw();
+
+  if (listener().login.id != request.listener.login.id) {
+    sleep_ = {};
+  }
+  source_.bind(request.listener);
+  home_ = request.wish.home;
+  wishes_ = request.wishes;
+  style_.delay = {};
+  note_touch();
+  loads_paused_ = request.is_paused;
+  queue_.reset(list);
+  recorder_.begin_queue(request.list);
+  queue_.select(list.index, track.value(), start);
+  recorder_.begin_track();
+  collecting_ = collect(std::move(rest));
+  co_await enter(list.index, track, start);
+  co_return {};
 }
 
-void Player::collect_more() {
-  const auto collector = collector_;
-  if (!collector) {
-    return;
-  }
-  collector->more([this](const Result<media::TrackBatch>& batch) {
+Task<> Player::collect(Collection rest) {
+  while (rest.collector) {
+    const auto batch = co_await rest.collector->more().result();
     if (batch) {
       queue_.append(batch.value().tracks);
     } else {
       problem_ = "the queue is incomplete: " + reason_in(batch.error());
     }
     if (!batch || batch.value().is_last) {
-      collector_.reset();
+      rest.collector.reset();
       recorder_.save_queue();
     }
-    collect_more();
-  });
+  }
+  co_return {};
 }
 
 void Player::hand_over(const Listener& listener) {
@@ -228,136 +214,124 @@ void Player::on_behalf_of(const Listener& sender, const std::function<void()>& g
 }
 
 void Player::edit(std::uint32_t revision, const ListEdit& change, const Done& done) {
-  submit_for_queue(done, [this, revision, change](const Done& finish) {
-    const auto& old = queue_.list();
-    const auto edited = revision == queue_.revision() ? old.edited(change, shuffle_seed())
-                                                      : Result<TrackList>(stale_revision());
-    if (!edited) {
-      finish(edited.error());
-      return;
-    }
-    const auto& list = edited.value();
-    const bool is_jump = change.index && !change.ids;
-    const bool starts =
-        !list.ids.empty() && (is_jump || list.ids[list.index] != queue_.current().id);
-    guard_.admit(list, starts, finish, [this, revision, list, starts, is_jump, finish] {
-      if (revision == queue_.revision()) {  // The collector may have added tracks meanwhile.
-        take_list(list, starts, is_jump, finish);
-      } else {
-        finish(stale_revision());
-      }
-    });
-  });
+  submit_for_queue(done, [this, revision, change] { return run_edit(revision, change); });
 }
 
-void Player::take_list(const TrackList& list, bool starts, bool must_play, const Done& done) {
+Task<> Player::run_edit(std::uint32_t revision, const ListEdit& change) {
+  if (revision != queue_.revision()) {
+    co_return stale_revision();
+  }
+  const auto list = co_await queue_.list().edited(change, shuffle_seed());
+  const bool is_jump = change.index && !change.ids;
+  const bool starts = !list.ids.empty() && (is_jump || list.ids[list.index] != queue_.current().id);
+  co_await guard_.admit(list, starts);
+  // The collector may have added tracks meanwhile.
+  if (revision != queue_.revision()) {
+    co_return stale_revision();
+  }
   const auto& editor = guard_.sender().login;
   const auto& starter = listener().login;
   recorder_.note_edit(list, editor.account == starter.account && editor.person == starter.person);
   if (list.ids.empty()) {
-    stop_as(PlayState::stopped, [this, done](const Result<void>& stopped) {
-      empty_queue();
-      done(stopped);
-    });
-  } else if (starts) {
-    change_track(list, must_play, done);
-  } else {
-    queue_.set_list(list);
-    recorder_.save_queue();
-    review_next(done);
+    const auto stopped = co_await stop_as(PlayState::stopped).result();
+    empty_queue();
+    co_return stopped;
   }
+  if (starts) {
+    co_return co_await change_track(list, is_jump).result();
+  }
+  queue_.set_list(list);
+  recorder_.save_queue();
+  co_return co_await review_next().result();
 }
 
-void Player::change_track(const TrackList& list, bool must_play, const Done& done) {
-  const auto on_item = [this, list, must_play, done,
-                        revision = queue_.revision()](const Described& item) {
-    if (is_outage(item)) {
-      done(item.error());
-      return;
-    }
-    // The collector may have added tracks meanwhile.
-    if (revision != queue_.revision()) {
-      done(stale_revision());
-      return;
-    }
-    if (queue_.is_loaded()) {
-      recorder_.save_position();
-    }
-    const bool is_still = !queue_.is_loaded() || queue_.state() == PlayState::paused;
-    loads_paused_ = (is_still && !must_play) || holds_slide();
-    problem_.clear();
-    skipped_in_a_row_ = 0;
-    queue_.set_list(list);
-    enter(list.index, item, std::nullopt, done);
-  };
-  ask_home(list.ids[list.index], on_item);
+Task<> Player::change_track(const TrackList& list, bool must_play) {
+  const auto revision = queue_.revision();
+  const auto item = co_await ask_home(list.ids[list.index]).result();
+  if (is_outage(item)) {
+    co_return item.error();
+  }
+  // The collector may have added tracks meanwhile.
+  if (revision != queue_.revision()) {
+    co_return stale_revision();
+  }
+  if (queue_.is_loaded()) {
+    recorder_.save_position();
+  }
+  const bool is_still = !queue_.is_loaded() || queue_.state() == PlayState::paused;
+  loads_paused_ = (is_still && !must_play) || holds_slide();
+  problem_.clear();
+  skipped_in_a_row_ = 0;
+  queue_.set_list(list);
+  co_return co_await enter(list.index, item, std::nullopt).result();
 }
 
 void Player::refresh(const Done& done) {
-  commands_.submit(done, [](const Done& finish) { finish({}); });
+  commands_.submit(done, no_work);
 }
 
 void Player::pause(const Done& done) {
-  submit_for_queue(done, [this](const Done& finish) {
-    if (!queue_.is_loaded() || queue_.state() == PlayState::paused) {
-      finish({});
-      return;
-    }
-    guard_.note_pause();
-    remote_.pause([this, finish](const Result<void>& paused) {
-      if (paused) {
-        recorder_.save_position();
-        queue_.set_paused(true, http::EventLoop::now());
-        recorder_.save_queue();
-      } else if (paused.error().code != ErrorCode::unreachable) {
-        stop_as(PlayState::paused, finish);  // Many renderers cannot pause a transcode.
-        return;
-      }
-      finish(paused);
-    });
-  });
+  submit_for_queue(done, [this] { return run_pause(); });
+}
+
+Task<> Player::run_pause() {
+  if (!queue_.is_loaded() || queue_.state() == PlayState::paused) {
+    co_return {};
+  }
+  guard_.note_pause();
+  const auto paused = co_await remote_.pause().result();
+  if (paused) {
+    recorder_.save_position();
+    queue_.set_paused(true, http::EventLoop::now());
+    recorder_.save_queue();
+  } else if (paused.error().code != ErrorCode::unreachable) {
+    // Many renderers cannot pause a transcode.
+    co_return co_await stop_as(PlayState::paused).result();
+  }
+  co_return paused;
 }
 
 void Player::resume(const Done& done) {
-  submit_for_track(starts_.hold(done), [this](const Done& finish) {
-    if (queue_.state() == PlayState::finished) {
-      jump(0, std::nullopt, finish);
-    } else if (!queue_.is_loaded() ||
-               (queue_.is_transcoded() && queue_.has_paused_long(http::EventLoop::now()))) {
-      // A renderer may have dropped a transcode during a long pause.
-      jump(queue_.list().index, queue_.position(), finish);
-    } else if (queue_.state() == PlayState::paused) {
-      remote_.play(on_success(finish, [this, finish] {
-        queue_.set_paused(false, http::EventLoop::now());
-        finish({});
-      }));
-    } else {
-      finish({});
-    }
-  });
+  submit_for_queue(starts_.hold(done), [this] { return run_resume(); });
+}
+
+Task<> Player::run_resume() {
+  co_await guard_.admit_start(queue_.list().index);
+  if (queue_.state() == PlayState::finished) {
+    co_await jump(0, std::nullopt);
+  } else if (!queue_.is_loaded() ||
+             (queue_.is_transcoded() && queue_.has_paused_long(http::EventLoop::now()))) {
+    // A renderer may have dropped a transcode during a long pause.
+    co_await jump(queue_.list().index, queue_.position());
+  } else if (queue_.state() == PlayState::paused) {
+    co_await remote_.play();
+    queue_.set_paused(false, http::EventLoop::now());
+  }
+  co_return {};
 }
 
 void Player::next(const Done& done) {
-  submit_for_queue(starts_.hold(done), [this](const Done& finish) {
-    if (const auto place = media::next_place(queue_.current(), position())) {
-      move_to(*place, finish);
-    } else if (const auto index = queue_.next()) {
-      jump(*index, std::nullopt, finish);
-    } else {
-      finish(Error{ErrorCode::not_found, "this is the last track of the queue"});
-    }
-  });
+  submit_for_queue(starts_.hold(done), [this] { return run_next(); });
+}
+
+Task<> Player::run_next() {
+  if (const auto place = media::next_place(queue_.current(), position())) {
+    co_return co_await run_seek(*place).result();
+  }
+  if (const auto index = queue_.next()) {
+    co_return co_await jump(*index, std::nullopt).result();
+  }
+  co_return Error{ErrorCode::not_found, "this is the last track of the queue"};
 }
 
 void Player::previous(PreviousBy asker, const Done& done) {
-  submit_for_queue(starts_.hold(done), [this, asker](const Done& finish) {
+  submit_for_queue(starts_.hold(done), [this, asker] {
     const auto place = media::previous_place(queue_.current(), position());
     if (place && (asker == PreviousBy::key || media::steps_by_chapter(queue_.current()))) {
-      move_to(*place, finish);
-    } else {
-      const auto index = queue_.list().index;
-      jump(index == 0 ? 0 : index - 1, std::nullopt, finish);
+      return run_seek(*place);
     }
+    const auto index = queue_.list().index;
+    return jump(index == 0 ? 0 : index - 1, std::nullopt);
   });
 }
 
@@ -368,9 +342,7 @@ void Player::halt(const Done& done) {
     }
     done(stopped);
   };
-  commands_.submit(release_anyway, [this](const Done& finish) {
-    queue_.is_loaded() ? remote_.stop(finish) : finish({});
-  });
+  commands_.submit(release_anyway, [this] { return stop_device(); });
 }
 
 void Player::stop(const Done& done) {
@@ -398,7 +370,7 @@ void Player::close() {
 }
 
 void Player::empty_queue() {
-  collector_.reset();
+  collecting_ = {};
   sleep_ = {};
   problem_.clear();
   queue_.reset({});
@@ -406,50 +378,44 @@ void Player::empty_queue() {
 }
 
 void Player::seek(Millis position, const Done& done) {
-  submit_for_queue(starts_.hold(done),
-                   [this, position](const Done& finish) { move_to(position, finish); });
+  submit_for_queue(starts_.hold(done), [this, position] { return run_seek(position); });
 }
 
-void Player::move_to(Millis position, const Done& done) {
-  guard_.admit_start(queue_.list().index, done,
-                     [this, position, done] { move_now(position, done); });
-}
-
-void Player::move_now(Millis position, const Done& done) {
-  const auto arrive = [this, position, done] {
-    queue_.sought(position, http::EventLoop::now());
-    recorder_.save_position();
-    done({});
-  };
+Task<> Player::run_seek(Millis position) {
+  co_await guard_.admit_start(queue_.list().index);
+  if (queue_.duration() != Millis(0) && position >= queue_.duration()) {
+    co_return Error{ErrorCode::value_invalid,
+                    fmt::format("{} is past the end of the track, which lasts {}",
+                                clock_text(position), clock_text(queue_.duration()))};
+  }
   const bool needs_new_stream = !queue_.is_loaded() || queue_.is_transcoded();
   const bool seeks_now = queue_.state() == PlayState::paused && remote_.seeks_in_pause();
-  if (queue_.duration() != Millis(0) && position >= queue_.duration()) {
-    done(Error{ErrorCode::value_invalid,
-               fmt::format("{} is past the end of the track, which lasts {}", clock_text(position),
-                           clock_text(queue_.duration()))});
-  } else if (needs_new_stream && queue_.state() == PlayState::paused) {
-    stop_as(PlayState::paused, on_success(done, arrive));
+  if (needs_new_stream && queue_.state() == PlayState::paused) {
+    co_await stop_as(PlayState::paused);
   } else if (needs_new_stream) {
-    jump(queue_.list().index, position, done);
+    co_return co_await jump(queue_.list().index, position).result();
   } else if (!seeks_now && queue_.defer_seek(position, http::EventLoop::now())) {
     recorder_.save_position();
-    done({});
+    co_return {};
   } else {
-    remote_.seek(position, on_success(done, arrive));
+    co_await remote_.seek(position);
   }
+  queue_.sought(position, http::EventLoop::now());
+  recorder_.save_position();
+  co_return {};
 }
 
 void Player::set_sleep(const Sleep& sleep, const Done& done) {
-  submit_for_queue(done, [this, sleep](const Done& finish) {
+  submit_for_queue(done, [this, sleep] {
     sleep_ = sleep;
-    review_next(finish);
+    return review_next();
   });
 }
 
 void Player::set_subtitle_style(const SubtitleStyle& style, const Done& done) {
-  commands_.submit(done, [this, style](const Done& finish) {
+  commands_.submit(done, [this, style] {
     style_ = style;
-    finish({});
+    return no_work();
   });
 }
 
@@ -459,30 +425,22 @@ void Player::volume(std::optional<unsigned> level, const media::Reply<unsigned>&
       reply(outcome.error());
     }
   };
-  commands_.submit(report_failure, [this, level, reply](const Done& finish) {
-    remote_.volume(level, [reply, finish](const Result<unsigned>& reported) {
-      reply(reported);
-      finish({});
-    });
-  });
+  commands_.submit(report_failure,
+                   [this, level, reply] { return report_volume(remote_.volume(level), reply); });
 }
 
 void Player::submit_for_queue(const Done& done, Work work) {
-  commands_.submit(done, [this, run = std::move(work),
-                          sender = std::exchange(sender_, nullptr)](const Done& finish) {
+  commands_.submit(done, [this, run = std::move(work), sender = std::exchange(sender_, nullptr)] {
     guard_.begin(sender);
-    if (queue_.list().ids.empty()) {
-      finish(no_queue_on(renderer().name));
-    } else {
-      run(finish);
-    }
+    return run_on_queue(run);
   });
 }
 
-void Player::submit_for_track(const Done& done, Work work) {
-  submit_for_queue(done, [this, run = std::move(work)](const Done& finish) {
-    guard_.admit_start(queue_.list().index, finish, [run, finish] { run(finish); });
-  });
+Task<> Player::run_on_queue(const Work& work) {
+  if (queue_.list().ids.empty()) {
+    co_return no_queue_on(renderer().name);
+  }
+  co_return co_await work().result();
 }
 
 }  // namespace hearth::renderer

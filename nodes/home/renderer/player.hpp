@@ -35,6 +35,10 @@ enum class PreviousBy : std::uint8_t { key, request };
 /// what somebody else has started. A command that starts a track replies when one has begun.
 /// Use it on the loop's thread, and destroy it when `source` owes it no reply.
 ///
+/// A command takes a callback, because its reply may come before its work has ended, or long after.
+/// The work is a task of `commands_`, which runs one at a time. While such a task waits, only the
+/// collector, `hand_over` and the reply to a refused `halt` can change the queue or its starter.
+///
 /// The commands are in player.cpp, and the way from one track to the next is in player_tracks.cpp.
 class Player final {
  public:
@@ -103,7 +107,7 @@ class Player final {
   }
   /// What would continue the queue that `stop` has emptied.
   [[nodiscard]] const std::optional<PlayRequest>& stopped_queue() const { return stopped_; }
-  [[nodiscard]] bool is_collecting() const { return collector_ != nullptr; }
+  [[nodiscard]] bool is_collecting() const { return collecting_.is_pending(); }
   /// Whether the device did not answer the last poll.
   [[nodiscard]] bool is_gone() const { return is_gone_; }
   /// What went wrong last with this queue. Empty if nothing did.
@@ -113,44 +117,49 @@ class Player final {
   using Work = CommandQueue::Work;
   using Described = Result<home::Item>;
 
-  void submit_for_queue(const Done& done, Work work);
-  /// For a command that plays the current entry.
-  void submit_for_track(const Done& done, Work work);
-  void play_item(const PlayRequest& request, const Done& done);
-  void play_items(const PlayRequest& request, const Done& done);
-  void replace_queue(const PlayRequest& request, const media::TrackBatch& batch, const Done& done);
-  void collect_more();
-  void take_list(const TrackList& list, bool starts, bool must_play, const Done& done);
-  void change_track(const TrackList& list, bool must_play, const Done& done);
-  void empty_queue();
-  void move_to(Millis position, const Done& done);
-  void move_now(Millis position, const Done& done);
+  /// What lists the tracks of a queue, in the scope of its starter.
+  struct Collection {
+    std::shared_ptr<media::MediaSource> source;
+    std::unique_ptr<media::TrackCollector> collector = {};  ///< Null if no track is left to list.
+  };
 
-  void poll(const Done& done);
+  void submit_for_queue(const Done& done, Work work);
+  Task<> run_on_queue(const Work& work);
+  Task<> run_play(PlayRequest request);
+  Task<> run_edit(std::uint32_t revision, const ListEdit& change);
+  Task<> run_pause();
+  Task<> run_resume();
+  Task<> run_next();
+  Task<> run_seek(Millis position);
+  Task<> run_choose_tracks(const TrackWishes& wishes);
+  Task<> replace_queue(const PlayRequest& request, const media::TrackBatch& batch, Collection rest);
+  Task<> collect(Collection rest);
+  Task<> change_track(const TrackList& list, bool must_play);
+  void empty_queue();
+
+  Task<> poll();
   [[nodiscard]] std::optional<Millis> on_idle();
-  void react(const Observation& seen, const Done& done);
+  Task<> react(const Observation& seen);
   void sleep_if_chapter_ended(Millis from, Millis elapsed);
   [[nodiscard]] unsigned untouched_after_track() const;
-  void seek_as_due(const Observation& seen, const Done& done);
+  Task<> seek_as_due(const Observation& seen);
   [[nodiscard]] ItemId gapless_next() const;
-  void announce_next(const Done& done);
-  void review_next(const Done& done);
-  void recover(bool is_unfetched, const Done& done);
+  Task<> announce_next();
+  Task<> review_next();
+  Task<> recover(bool is_unfetched);
   [[nodiscard]] bool waits_for_home(const Described& answer);
-  void advance(const Done& done);
+  Task<> advance();
 
   [[nodiscard]] bool holds_slide() const;
-  void ask_home(const ItemId& id, const media::Reply<home::Item>& reply);
-  void jump(std::size_t index, std::optional<Millis> start, const Done& done,
-            bool stays_paused = false);
-  void enter(std::size_t index, const Described& item, std::optional<Millis> start,
-             const Done& done);
-  void make_offer(const TrackList& list, const home::Item& item, Millis start,
-                  const media::Reply<dlna::Offer>& reply);
-  void load(const Done& done);
-  void on_started(const Done& done);
-  void skip(const Error& why, const Done& done);
-  void stop_as(PlayState state, const Done& done);
+  Task<home::Item> ask_home(const ItemId& id);
+  Task<> jump(std::size_t index, std::optional<Millis> start, bool stays_paused = false);
+  Task<> enter(std::size_t index, const Described& item, std::optional<Millis> start);
+  Task<dlna::Offer> make_offer(const TrackList& list, const home::Item& item, Millis start);
+  Task<> load();
+  Task<> start_device();
+  Task<> skip(const Error& why);
+  Task<> stop_device();
+  Task<> stop_as(PlayState state);
   void release(PlayState state);
   void fail(const Error& why);
 
@@ -166,11 +175,6 @@ class Player final {
   OrderGuard guard_{source_, home_, queue_};
   FormerQueues former_queues_{source_, queue_};
   std::shared_ptr<const Listener> sender_;  ///< Set only during `on_behalf_of`.
-  /// These two are of a queue that has yet to replace `queue_`.
-  std::shared_ptr<media::MediaSource> incoming_source_;
-  std::shared_ptr<media::TrackCollector> incoming_;
-  std::shared_ptr<media::MediaSource> collector_source_;
-  std::shared_ptr<media::TrackCollector> collector_;
   std::optional<PlayRequest> stopped_;
   TrackWishes wishes_;
   dlna::Offer offer_;
@@ -183,6 +187,7 @@ class Player final {
   bool is_gone_ = false;
   Instant answered_at_;
   std::optional<Instant> outage_since_;  ///< Set while a track waits for the home.
+  Task<> collecting_;
 };
 
 }  // namespace hearth::renderer

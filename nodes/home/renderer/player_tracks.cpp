@@ -1,7 +1,6 @@
 #include "nodes/home/media/chapter_rule.hpp"
 #include "nodes/home/media/film_versions.hpp"
 #include "nodes/home/media/progress_rule.hpp"
-#include "nodes/home/media/reply_deadline.hpp"
 #include "nodes/home/renderer/player.hpp"
 
 #include <algorithm>
@@ -22,36 +21,35 @@ constexpr Millis watched_poll{400};
 
 }  // namespace
 
-void Player::poll(const Done& done) {
-  remote_.poll([this, done](Result<Observation> seen) {
-    const auto now = http::EventLoop::now();
-    is_gone_ = !seen;
-    if (seen) {
-      answered_at_ = now;
-    } else {
-      queue_.lose_contact();
-    }
-    if (!seen && queue_.is_loaded() && now - answered_at_ > silence_patience) {
-      fail(seen.error());
-    }
-    const bool is_bedtime = sleep_.at && now >= *sleep_.at;
-    if (is_bedtime) {
-      sleep_ = {};
-    }
-    // A timer that ran out while nothing played must not pause what is being started.
-    if (is_bedtime && queue_.is_loaded() && queue_.state() != PlayState::paused) {
-      pause([](const Result<void>& /*paused*/) {});
-    }
-    if (!seen) {
-      done(seen.error());
-    } else if (!queue_.is_loaded()) {
-      done({});
-    } else {
-      seen.value().is_unfetched = !remote_.has_fetched(queue_.current().id);
-      // A failure of the reaction shows in the state. It is not that of the command.
-      react(seen.value(), [done](const Result<void>& /*reacted*/) { done({}); });
-    }
-  });
+Task<> Player::poll() {
+  auto seen = co_await remote_.poll().result();
+  const auto now = http::EventLoop::now();
+  is_gone_ = !seen;
+  if (seen) {
+    answered_at_ = now;
+  } else {
+    queue_.lose_contact();
+  }
+  if (!seen && queue_.is_loaded() && now - answered_at_ > silence_patience) {
+    fail(seen.error());
+  }
+  const bool is_bedtime = sleep_.at && now >= *sleep_.at;
+  if (is_bedtime) {
+    sleep_ = {};
+  }
+  // A timer that ran out while nothing played must not pause what is being started.
+  if (is_bedtime && queue_.is_loaded() && queue_.state() != PlayState::paused) {
+    pause([](const Result<void>& /*paused*/) {});
+  }
+  if (!seen) {
+    co_return seen.error();
+  }
+  if (queue_.is_loaded()) {
+    seen.value().is_unfetched = !remote_.has_fetched(queue_.current().id);
+    // A failure of the reaction shows in the state. It is not that of the command.
+    static_cast<void>(co_await react(seen.value()).result());
+  }
+  co_return {};
 }
 
 std::optional<Millis> Player::on_idle() {
@@ -73,7 +71,7 @@ std::optional<Millis> Player::on_idle() {
   return was_watched ? std::optional(2 * watched_poll) : std::nullopt;
 }
 
-void Player::react(const Observation& seen, const Done& done) {
+Task<> Player::react(const Observation& seen) {
   const auto now = http::EventLoop::now();
   const bool was_paused = queue_.state() == PlayState::paused;
   const auto from = queue_.position();
@@ -92,15 +90,15 @@ void Player::react(const Observation& seen, const Done& done) {
         recorder_.save_queue();
       }
       break;
-    case Verdict::seek_due: seek_as_due(seen, done); return;
-    case Verdict::play_due: remote_.play(done); return;
-    case Verdict::next_due: announce_next(done); return;
-    case Verdict::ended: advance(done); return;
+    case Verdict::seek_due: co_await seek_as_due(seen); break;
+    case Verdict::play_due: co_await remote_.play(); break;
+    case Verdict::next_due: co_await announce_next(); break;
+    case Verdict::ended: co_await advance(); break;
     case Verdict::moved_on:
       // The renderer may have begun a track that was withdrawn a moment before.
       if (queue_.announced() != gapless_next()) {
-        advance(done);
-        return;
+        co_await advance();
+        break;
       }
       if (queue_.is_ending()) {
         recorder_.finish_track();
@@ -113,11 +111,11 @@ void Player::react(const Observation& seen, const Done& done) {
       recorder_.save_queue();
       break;
     case Verdict::unplayable:
-    case Verdict::stalled: recover(seen.is_unfetched, done); return;
+    case Verdict::stalled: co_await recover(seen.is_unfetched); break;
     case Verdict::stopped: release(PlayState::stopped); break;
     case Verdict::taken_over: release(PlayState::taken_over); break;
   }
-  done({});
+  co_return {};
 }
 
 /// The track has gone from `from` to its present position within `elapsed`. A poll notices the end
@@ -144,17 +142,16 @@ bool Player::asks_if_watching() const {
   return untouched_episodes_ >= untouched_episodes_max && queue_.state() == PlayState::paused;
 }
 
-void Player::seek_as_due(const Observation& seen, const Done& done) {
+Task<> Player::seek_as_due(const Observation& seen) {
   const auto target = queue_.position();
   // A screen begins at the target by itself, and has played on for a moment since.
   const bool is_there =
       remote_.seeks_in_pause() && seen.position >= target && seen.position < target + Millis{1000};
-  remote_.seek(target, [this, done,
-                        reached = is_there ? seen.position : target](const Result<void>& sought) {
-    queue_.sought(sought ? reached : Millis(0), http::EventLoop::now());
-    problem_ = sought ? problem_ : reason_in(sought.error());
-    done({});
-  });
+  const auto reached = is_there ? seen.position : target;
+  const auto sought = co_await remote_.seek(target).result();
+  queue_.sought(sought ? reached : Millis(0), http::EventLoop::now());
+  problem_ = sought ? problem_ : reason_in(sought.error());
+  co_return {};
 }
 
 /// The track that the renderer may go on with by itself. Zero: none.
@@ -164,57 +161,47 @@ ItemId Player::gapless_next() const {
 }
 
 /// If a step fails, the next track is loaded when this one has ended.
-void Player::announce_next(const Done& done) {
+Task<> Player::announce_next() {
   if (gapless_next().is_zero()) {
-    done({});
-    return;
+    co_return {};
   }
-  ask_home(gapless_next(), [this, done](const Described& item) {
-    if (!item || item.value().kind != home::ItemKind::audio ||
-        item.value().context.is_unavailable || media::start_of(item.value()) != Millis{0}) {
-      done({});
-      return;
-    }
-    auto later = queue_.list();
-    later.index = queue_.following().value_or(0);
-    make_offer(later, item.value(), {}, [this, item, done](const Result<dlna::Offer>& next) {
-      if (!next) {
-        done(next.error());
-        return;
-      }
-      remote_.set_next(next.value(), on_success(done, [this, item, next, done] {
-                         queue_.next_loaded(item.value(), next.value().url,
-                                            next.value().is_transcoded);
-                         done({});
-                       }));
-    });
-  });
+  const auto item = co_await ask_home(gapless_next());
+  if (item.kind != home::ItemKind::audio || item.context.is_unavailable ||
+      media::start_of(item) != Millis{0}) {
+    co_return {};
+  }
+  auto later = queue_.list();
+  later.index = queue_.following().value_or(0);
+  const auto offered = co_await make_offer(later, item, Millis{0});
+  co_await remote_.set_next(offered);
+  queue_.next_loaded(item, offered.url, offered.is_transcoded);
+  co_return {};
 }
 
 /// Withdraws an announced track that no longer follows. A later poll announces the right one.
-void Player::review_next(const Done& done) {
+Task<> Player::review_next() {
   queue_.reconsider_next();
-  if (!queue_.is_loaded() || queue_.announced().is_zero() || queue_.announced() == gapless_next()) {
-    done({});
-    return;
+  if (queue_.is_loaded() && !queue_.announced().is_zero() && queue_.announced() != gapless_next()) {
+    const dlna::Offer none{};
+    static_cast<void>(co_await remote_.set_next(none).result());
   }
-  remote_.set_next({}, [done](const Result<void>& /*withdrawn*/) { done({}); });
+  co_return {};
 }
 
 /// The current track does not play. If that is because of the home, the next poll leads here again.
-void Player::recover(bool is_unfetched, const Done& done) {
-  ask_home(queue_.current().id, [this, is_unfetched, done](const Described& item) {
-    const auto* why = is_unfetched ? " did not fetch it; let it through this computer's firewall"
-                                   : " did not play it";
-    loads_paused_ = false;
-    if (waits_for_home(item)) {
-      done({});
-    } else if (!item || item.value().context.is_unavailable || outage_since_) {
-      enter(queue_.list().index, item, queue_.position(), done);
-    } else {
-      skip({ErrorCode::not_convertible, renderer().name + why}, done);
-    }
-  });
+Task<> Player::recover(bool is_unfetched) {
+  const auto item = co_await ask_home(queue_.current().id).result();
+  loads_paused_ = false;
+  if (waits_for_home(item)) {
+    co_return {};
+  }
+  if (!item || item.value().context.is_unavailable || outage_since_) {
+    co_return co_await enter(queue_.list().index, item, queue_.position()).result();
+  }
+  const auto* what = is_unfetched ? " did not fetch it; let it through this computer's firewall"
+                                  : " did not play it";
+  const Error why{ErrorCode::not_convertible, renderer().name + what};
+  co_return co_await skip(why).result();
 }
 
 bool Player::waits_for_home(const Described& answer) {
@@ -230,34 +217,30 @@ bool Player::waits_for_home(const Described& answer) {
 }
 
 /// If the next track is not available yet, it does nothing, and the next poll leads here again.
-void Player::advance(const Done& done) {
+Task<> Player::advance() {
   skipped_in_a_row_ = 0;
   starts_.settle({});
   const auto& list = queue_.list();
   const bool delays_somebody = outage_since_ && commands_.is_awaited();
   if (delays_somebody || (list.index + 1 == list.ids.size() && is_collecting())) {
-    done({});
-    return;
+    co_return {};
   }
   const auto following = queue_.following();
   if (!following) {
     sleep_ = {};
     recorder_.finish_track();
-    stop_as(PlayState::finished, done);
-    return;
+    co_return co_await stop_as(PlayState::finished).result();
   }
   // Some renderers report PLAYING for a URL that they cannot fetch, so the home is asked first.
-  ask_home(list.ids[*following], [this, index = *following, done](const Described& item) {
-    if (waits_for_home(item)) {
-      done({});
-      return;
-    }
-    recorder_.finish_track();
-    untouched_episodes_ = untouched_after_track();
-    loads_paused_ = sleep_.is_after_track || untouched_episodes_ >= untouched_episodes_max;
-    sleep_ = {sleep_.at};
-    enter(index, item, std::nullopt, done);
-  });
+  const auto item = co_await ask_home(list.ids[*following]).result();
+  if (waits_for_home(item)) {
+    co_return {};
+  }
+  recorder_.finish_track();
+  untouched_episodes_ = untouched_after_track();
+  loads_paused_ = sleep_.is_after_track || untouched_episodes_ >= untouched_episodes_max;
+  sleep_ = {sleep_.at};
+  co_return co_await enter(*following, item, std::nullopt).result();
 }
 
 /// A paused slide show stays paused when its page is turned. Only a screen shows a paused slide.
@@ -267,34 +250,29 @@ bool Player::holds_slide() const {
          (slide.kind == home::ItemKind::image || slide.details.film.role == home::VideoRole::clip);
 }
 
-void Player::ask_home(const ItemId& id, const media::Reply<home::Item>& reply) {
-  source_.show(home_, id, media::with_deadline(loop_, reply));
+Task<home::Item> Player::ask_home(const ItemId& id) {
+  return media::with_deadline(loop_, media::Library(source_, home_).show(id));
 }
 
 /// Loads a track for a person, who should hear of an offline home now.
-void Player::jump(std::size_t index, std::optional<Millis> start, const Done& done,
-                  bool stays_paused) {
-  const auto on_item = [this, index, start, done, stays_paused](const Described& item) {
-    if (is_outage(item)) {
-      done(item.error());
-      return;
-    }
-    if (!start && queue_.is_loaded()) {
-      recorder_.save_position();
-    }
-    problem_.clear();
-    skipped_in_a_row_ = 0;
-    loads_paused_ = stays_paused || (!start && holds_slide());
-    enter(index, item, start, done);
-  };
-  guard_.admit_start(index, done,
-                     [this, index, on_item] { ask_home(queue_.list().ids.at(index), on_item); });
+Task<> Player::jump(std::size_t index, std::optional<Millis> start, bool stays_paused) {
+  co_await guard_.admit_start(index);
+  const auto item = co_await ask_home(queue_.list().ids.at(index)).result();
+  if (is_outage(item)) {
+    co_return item.error();
+  }
+  if (!start && queue_.is_loaded()) {
+    recorder_.save_position();
+  }
+  problem_.clear();
+  skipped_in_a_row_ = 0;
+  loads_paused_ = stays_paused || (!start && holds_slide());
+  co_return co_await enter(index, item, start).result();
 }
 
 /// With a `start`, the current track goes on from there. Without one, a track begins: at its saved
 /// place, unless it is the same one again, or another file of the book that plays.
-void Player::enter(std::size_t index, const Described& item, std::optional<Millis> start,
-                   const Done& done) {
+Task<> Player::enter(std::size_t index, const Described& item, std::optional<Millis> start) {
   home::Item track{};
   track.id = queue_.list().ids.at(index);
   const bool is_same = track.id == queue_.current().id;
@@ -308,83 +286,60 @@ void Player::enter(std::size_t index, const Described& item, std::optional<Milli
   if (!start) {
     recorder_.begin_track();
   }
-  if (is_outage(item)) {
-    skip(item.error(), done);
-  } else if (!item) {
-    skip({item.error().code, {}}, done);  // The home's own words would name the id.
-  } else if (track.context.is_unavailable) {
-    skip({ErrorCode::item_unavailable, {}}, done);
-  } else if (track.kind == home::ItemKind::container) {
-    skip({ErrorCode::value_invalid, "it is no file"}, done);
-  } else {
-    load(done);
+  if (!item) {
+    // The home's own words would name the id.
+    return skip(is_outage(item) ? item.error() : Error{item.error().code, {}});
   }
+  if (track.context.is_unavailable) {
+    return skip({ErrorCode::item_unavailable, {}});
+  }
+  if (track.kind == home::ItemKind::container) {
+    return skip({ErrorCode::value_invalid, "it is no file"});
+  }
+  return load();
 }
 
 void Player::choose_tracks(const TrackWishes& wishes, const Done& done) {
-  submit_for_track(starts_.hold(done), [this, wishes](const Done& finish) {
-    if (const auto checked = check_wishes(queue_.current(), wishes); !checked) {
-      finish(checked);
-      return;
-    }
-    // The starter's choice goes through `source_`, so that a household's TV learns of it too.
-    const auto& sender = guard_.sender();
-    remember_wishes(sender.login.id == listener().login.id
-                        ? std::shared_ptr<media::MediaSource>(std::shared_ptr<void>(), &source_)
-                        : source_.view_of({home_, sender.login}),
-                    home_, media::version_named(queue_.current(), offer_.version).id, wishes);
-    wishes_ = {wishes.sound.empty() ? wishes_.sound : wishes.sound,
-               wishes.subtitles.empty() ? wishes_.subtitles : wishes.subtitles};
-    jump(queue_.list().index, queue_.position(), finish,
-         queue_.state() == PlayState::paused && remote_.seeks_in_pause());
-  });
+  submit_for_queue(starts_.hold(done), [this, wishes] { return run_choose_tracks(wishes); });
+}
+
+Task<> Player::run_choose_tracks(const TrackWishes& wishes) {
+  co_await guard_.admit_start(queue_.list().index);
+  co_await check_wishes(queue_.current(), wishes);
+  // The starter's choice goes through `source_`, so that a household's TV learns of it too.
+  const auto& sender = guard_.sender();
+  remember_wishes(sender.login.id == listener().login.id
+                      ? std::shared_ptr<media::MediaSource>(std::shared_ptr<void>(), &source_)
+                      : source_.view_of({home_, sender.login}),
+                  home_, media::version_named(queue_.current(), offer_.version).id, wishes)
+      .detach();
+  wishes_ = {wishes.sound.empty() ? wishes_.sound : wishes.sound,
+             wishes.subtitles.empty() ? wishes_.subtitles : wishes.subtitles};
+  const bool stays_paused = queue_.state() == PlayState::paused && remote_.seeks_in_pause();
+  co_return co_await jump(queue_.list().index, queue_.position(), stays_paused).result();
 }
 
 /// `item` is the current entry of `list`.
-void Player::make_offer(const TrackList& list, const home::Item& item, Millis start,
-                        const media::Reply<dlna::Offer>& reply) {
-  const auto offer_it = [this, item, start, reply](bool is_within_album) {
-    wishes_.is_within_album = is_within_album;
-    remote_.offer(home_, item, wishes_, start, reply);
-  };
+Task<dlna::Offer> Player::make_offer(const TrackList& list, const home::Item& item, Millis start) {
+  wishes_.is_within_album = false;
   if (remote_.levels_songs() && item.kind == home::ItemKind::audio) {
-    ask_if_within_album(source_, home_, list, item, offer_it);
-  } else {
-    offer_it(false);
+    wishes_.is_within_album = co_await is_within_album(media::Library(source_, home_), list, item);
   }
+  co_return co_await remote_.offer(home_, item, wishes_, start);
 }
 
-void Player::load(const Done& done) {
+Task<> Player::load() {
   outage_since_.reset();
   // Only a screen can hold a track without first playing a moment of it.
   if (loads_paused_ && !remote_.seeks_in_pause()) {
-    remote_.stop([this, done](const Result<void>& /*stopped*/) {
-      release(PlayState::paused);
-      recorder_.save_queue();
-      done({});
-    });
-    return;
+    static_cast<void>(co_await remote_.stop().result());
+    release(PlayState::paused);
+    recorder_.save_queue();
+    co_return {};
   }
-  const Done after_start = [this, done](const Result<void>& started) {
-    if (started) {
-      on_started(done);
-    } else {
-      skip(started.error(), done);
-    }
-  };
-  const auto on_offer = [this, after_start](const Result<dlna::Offer>& offer) {
-    if (!offer) {
-      after_start(offer.error());
-      return;
-    }
-    offer_ = offer.value();
-    remote_.stop(
-        on_success(after_start, [this, after_start] { remote_.start(offer_, after_start); }));
-  };
-  make_offer(queue_.list(), queue_.current(), queue_.position(), on_offer);
-}
-
-void Player::on_started(const Done& done) {
+  if (const auto started = co_await start_device().result(); !started) {
+    co_return co_await skip(started.error()).result();
+  }
   if (offer_.is_transcoded) {
     queue_.select(queue_.list().index, queue_.current(), Millis(offer_.rendition.start_ms));
   }
@@ -392,33 +347,44 @@ void Player::on_started(const Done& done) {
   recorder_.save_queue();
   if (loads_paused_) {
     queue_.set_paused(true, http::EventLoop::now());
-    remote_.pause(done);
-  } else {
-    done({});
+    co_await remote_.pause();
   }
+  co_return {};
 }
 
-/// Goes on with the next track, unless that would fail for the same reason.
-void Player::skip(const Error& why, const Done& done) {
+Task<> Player::start_device() {
+  offer_ = co_await make_offer(queue_.list(), queue_.current(), queue_.position());
+  co_await remote_.stop();
+  co_await remote_.start(offer_);
+  co_return {};
+}
+
+/// Goes on with the next track, unless that would fail for the same reason. It uses `why` only
+/// before it first waits.
+Task<> Player::skip(const Error& why) {
   const auto named = cannot_play(queue_.current().title, why);
   const auto index = queue_.next();
   if (kind_of(why.code) == ErrorKind::transient || !index || ++skipped_in_a_row_ == skips_max) {
     fail(named);
-    done(named);
-    return;
+    co_return named;
   }
   problem_ = named.detail;
-  ask_home(queue_.list().ids[*index], [this, at = *index, done](const Described& item) {
-    enter(at, item, std::nullopt, done);
-  });
+  const auto item = co_await ask_home(queue_.list().ids[*index]).result();
+  co_return co_await enter(*index, item, std::nullopt).result();
 }
 
-void Player::stop_as(PlayState state, const Done& done) {
-  const auto then_release = [this, state, done](const Result<void>& stopped) {
-    release(state);
-    done(stopped);
-  };
-  queue_.is_loaded() ? remote_.stop(then_release) : then_release({});
+/// Leaves a device alone that holds no track of this queue.
+Task<> Player::stop_device() {
+  if (queue_.is_loaded()) {
+    co_await remote_.stop();
+  }
+  co_return {};
+}
+
+Task<> Player::stop_as(PlayState state) {
+  const auto stopped = co_await stop_device().result();
+  release(state);
+  co_return stopped;
 }
 
 void Player::release(PlayState state) {

@@ -10,10 +10,6 @@ namespace hearth::renderer {
 
 namespace {
 
-bool is_unseen_item(const Error& error) {
-  return error.code == ErrorCode::item_unknown || error.code == ErrorCode::item_gone;
-}
-
 /// If the current entry is left out, the queue is saved at the start of the next, or else the
 /// first.
 home::SaveQueue without_entries(const home::SaveQueue& whole, const std::set<ItemId>& left_out) {
@@ -40,7 +36,7 @@ home::SaveQueue without_entries(const home::SaveQueue& whole, const std::set<Ite
 void ProgressRecorder::begin_queue(const ItemId& list) {
   list_ = list;
   left_out_.clear();
-  whole_queue_.reset();
+  saving_ = {};
   problem_.clear();
 }
 
@@ -78,52 +74,34 @@ void ProgressRecorder::save_queue() {
     change.index = static_cast<std::uint32_t>(queue_.list().index);
     change.position_ms = static_cast<std::uint64_t>(queue_.position().count());
   }
-  whole_queue_ = std::make_shared<home::SaveQueue>(std::move(change));
-  send_queue(/*may_sift=*/true);
+  saving_ = send_queue(std::move(change));
 }
 
-void ProgressRecorder::send_queue(bool may_sift) {
-  const auto change = without_entries(*whole_queue_, left_out_);
-  if (change.items.empty()) {
-    return;
-  }
-  const auto take = [this, may_sift,
-                     latest = std::weak_ptr(whole_queue_)](const Result<home::ItemsPage>& saved) {
-    if (latest.expired()) {
-      return;
+/// The home refuses a whole queue for one entry outside the starter's folders. This then asks about
+/// each entry, and saves the rest.
+Task<> ProgressRecorder::send_queue(home::SaveQueue whole) {
+  for (bool is_sifted = false;; is_sifted = true) {
+    const auto rest = without_entries(whole, left_out_);
+    if (rest.items.empty()) {
+      co_return {};
     }
-    if (may_sift && !saved && is_unseen_item(saved.error())) {
-      sift_queue(0);
-    } else {
+    const home::PersonalChange change{rest};
+    const auto saved = co_await library().record(change).result();
+    if (is_sifted || saved || !media::is_missing(saved.error())) {
       note_outcome(saved);
+      co_return {};
     }
-  };
-  source_.record(home_, {change}, take);
-}
-
-/// The home refuses a whole queue for one entry outside the starter's folders. This asks about each
-/// entry from `index` on, and then saves the rest.
-void ProgressRecorder::sift_queue(std::size_t index) {
-  if (index == whole_queue_->items.size()) {
-    send_queue(/*may_sift=*/false);
-    return;
+    for (const auto& id : whole.items) {
+      const auto item = co_await library().show(id).result();
+      if (!item && !media::is_missing(item.error())) {
+        note_outcome(item.error());
+        co_return {};
+      }
+      if (!item) {
+        left_out_.insert(id);
+      }
+    }
   }
-  const auto id = whole_queue_->items[index];
-  const auto take = [this, id, index,
-                     latest = std::weak_ptr(whole_queue_)](const Result<home::Item>& item) {
-    if (latest.expired()) {
-      return;
-    }
-    if (!item && !is_unseen_item(item.error())) {
-      note_outcome(item.error());
-      return;
-    }
-    if (!item) {
-      left_out_.insert(id);
-    }
-    sift_queue(index + 1);
-  };
-  source_.show(home_, id, take);
 }
 
 void ProgressRecorder::save_position() {
@@ -143,8 +121,9 @@ void ProgressRecorder::record(media::PlayMoment moment) {
     return;  // A track that does not play must not lose its place, or count.
   }
   if (const auto command = progress_.advance(queue_.current(), queue_.position(), moment)) {
-    source_.record(home_, {*command},
-                   [this](const Result<home::ItemsPage>& saved) { note_outcome(saved); });
+    library().record({*command}).then([this](const Result<home::ItemsPage>& saved) {
+      note_outcome(saved);
+    });
   }
 }
 

@@ -1,11 +1,9 @@
 #pragma once
 
-#include "nodes/home/media/media_source.hpp"
+#include "nodes/home/media/library.hpp"
 #include "nodes/home/media/play_progress.hpp"
 #include "nodes/home/renderer/play_queue.hpp"
 
-#include <cstddef>
-#include <memory>
 #include <set>
 #include <string>
 
@@ -41,8 +39,8 @@ class ProgressRecorder {
   [[nodiscard]] const std::string& problem() const { return problem_; }
 
  private:
-  void send_queue(bool may_sift);
-  void sift_queue(std::size_t index);
+  [[nodiscard]] media::Library library() const { return {source_, home_}; }
+  Task<> send_queue(home::SaveQueue whole);
   void record(media::PlayMoment moment);
   void note_outcome(const Result<home::ItemsPage>& saved);
 
@@ -52,11 +50,9 @@ class ProgressRecorder {
   ItemId list_;  ///< What the queue was started from.
   /// Entries that other people have added, or that the starter does not see.
   std::set<ItemId> left_out_;
-  /// The last queue that was saved, with every entry. Replies about an earlier one find theirs
-  /// expired.
-  std::shared_ptr<home::SaveQueue> whole_queue_;
   media::PlayProgress progress_;
   std::string problem_;
+  Task<> saving_;  ///< Only the outcome of the latest queue counts.
 };
 
 }  // namespace hearth::renderer

@@ -6,7 +6,9 @@
 
 namespace hearth::renderer {
 
-void show_queue(Player& player, const Caller& caller);
-void change_queue(Player& player, const Caller& caller, RendererService& renderers);
+// These tasks use `player` only before they first wait, because a screen may end meanwhile.
+
+Task<> show_queue(Player& player, Caller caller);
+Task<> change_queue(Player& player, Caller caller, RendererService& renderers);
 
 }  // namespace hearth::renderer

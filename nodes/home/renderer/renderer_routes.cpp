@@ -65,11 +65,8 @@ Result<Order> read_status(RendererService& renderers, const Caller& asker) {
   if (!query.find("after")) {
     return order_to(&Player::refresh);
   }
-  const auto after = gateway::number_in(query, "after", 0, UINT32_MAX);
-  if (!after) {
-    return after.error();
-  }
-  const auto await = [&renderers, known = after.value()](Player& player, const Caller& caller) {
+  HEARTH_TRY_VALUE(after, gateway::number_in(query, "after", 0, UINT32_MAX));
+  const auto await = [&renderers, known = after](Player& player, const Caller& caller) {
     if (player.is_gone()) {
       // A renderer that was switched off may come back at another port, which only a search finds.
       renderers.search_again(caller.listener, player.renderer().id);
@@ -80,17 +77,14 @@ Result<Order> read_status(RendererService& renderers, const Caller& asker) {
 }
 
 Result<Order> read_play(const Caller& asker) {
-  const auto request = read_play_request(asker.exchange->request(), asker.listener);
-  if (!request) {
-    return request.error();
+  HEARTH_TRY_VALUE(request, read_play_request(asker.exchange->request(), asker.listener));
+  if (!request.is_for_starter) {
+    return order_to(&Player::play, request);
   }
-  if (!request.value().is_for_starter) {
-    return order_to(&Player::play, request.value());
-  }
-  return Order{[asked = request.value()](Player& player, const Caller& caller) {
-    player.former_queues().find_starter(asked, [&player, caller, asked](const Listener& starter) {
+  return Order{[asked = request](Player& player, const Caller& caller) {
+    player.former_queues().find_starter(asked).then([&player, caller, asked](const auto& starter) {
       auto given_back = asked;
-      given_back.listener = starter;
+      given_back.listener = starter.value();
       order_to(&Player::play, given_back).carry_out(player, caller);
     });
   }};
@@ -107,51 +101,42 @@ void resume_or_replay(Player& player, const Caller& caller) {
 }
 
 Result<Order> read_tracks(const Caller& caller) {
-  const auto body = gateway::json_body(caller.exchange->request(), {{"sound"}, {"subtitles"}});
-  if (!body) {
-    return body.error();
-  }
-  return order_to(&Player::choose_tracks, TrackWishes{body.value().value("sound", ""),
-                                                      body.value().value("subtitles", "")});
+  HEARTH_TRY_VALUE(body,
+                   gateway::json_body(caller.exchange->request(), {{"sound"}, {"subtitles"}}));
+  return order_to(&Player::choose_tracks,
+                  TrackWishes{body.value("sound", ""), body.value("subtitles", "")});
 }
 
 Result<Order> read_seek(const Caller& caller) {
-  const auto body =
-      gateway::json_body(caller.exchange->request(), {{"positionMs", Type::number, true}});
-  if (!body) {
-    return body.error();
-  }
-  return order_to(&Player::seek, Millis(body.value().value("positionMs", 0U)));
+  HEARTH_TRY_VALUE(
+      body, gateway::json_body(caller.exchange->request(), {{"positionMs", Type::number, true}}));
+  return order_to(&Player::seek, Millis(body.value("positionMs", 0U)));
 }
 
 Result<Order> read_sleep(const Caller& caller) {
-  const auto body = gateway::json_body(
-      caller.exchange->request(),
-      {{"afterMs", Type::number}, {"afterTrack", Type::flag}, {"afterChapter", Type::flag}});
-  if (!body) {
-    return body.error();
-  }
-  const Millis after(body.value().value("afterMs", 0U));
-  if (body.value().size() > 1 || after > std::chrono::hours(24)) {
+  HEARTH_TRY_VALUE(body,
+                   gateway::json_body(caller.exchange->request(), {{"afterMs", Type::number},
+                                                                   {"afterTrack", Type::flag},
+                                                                   {"afterChapter", Type::flag}}));
+  const Millis after(body.value("afterMs", 0U));
+  if (body.size() > 1 || after > std::chrono::hours(24)) {
     return Error{ErrorCode::value_invalid,
                  "give afterMs of at most 24 hours, afterTrack or afterChapter"};
   }
-  const bool is_after_chapter = body.value().value("afterChapter", false);
-  Sleep sleep{.is_after_track = is_after_chapter || body.value().value("afterTrack", false),
+  const bool is_after_chapter = body.value("afterChapter", false);
+  Sleep sleep{.is_after_track = is_after_chapter || body.value("afterTrack", false),
               .is_after_chapter = is_after_chapter};
-  if (body.value().contains("afterMs")) {
+  if (body.contains("afterMs")) {
     sleep.at = http::EventLoop::now() + after;
   }
   return order_to(&Player::set_sleep, sleep);
 }
 
 Result<Order> read_subtitle_style(const Caller& asker) {
-  const auto body = gateway::json_body(asker.exchange->request(),
-                                       {{"sizePercent", Type::number}, {"delayMs", Type::integer}});
-  if (!body) {
-    return body.error();
-  }
-  return Order{[changes = body.value()](Player& player, const Caller& caller) {
+  HEARTH_TRY_VALUE(body,
+                   gateway::json_body(asker.exchange->request(),
+                                      {{"sizePercent", Type::number}, {"delayMs", Type::integer}}));
+  return Order{[changes = body](Player& player, const Caller& caller) {
     if (const auto style = changed_subtitle_style(player, changes)) {
       player.set_subtitle_style(style.value(), [&player, caller](const Result<void>& done) {
         caller.answer(player, done);
@@ -166,11 +151,8 @@ Result<Order> read_volume(const Caller& asker) {
   const auto& request = asker.exchange->request();
   std::optional<unsigned> level;
   if (request.method == "PUT") {
-    const auto body = gateway::json_body(request, {{"volume", Type::number, true}});
-    if (!body) {
-      return body.error();
-    }
-    level = body.value().value("volume", 0U);
+    HEARTH_TRY_VALUE(body, gateway::json_body(request, {{"volume", Type::number, true}}));
+    level = body.value("volume", 0U);
   }
   if (level > 100U) {
     return Error{ErrorCode::value_invalid, "the volume is a number from 0 to 100"};
@@ -200,69 +182,51 @@ Result<void> take_interface(Discovery& discovery, const Caller& caller) {
   return exists;
 }
 
-void list_renderers(RendererService& renderers, const Caller& caller) {
+Task<> list_renderers(RendererService& renderers, Caller caller) {
   auto& discovery = renderers.discovery();
-  const auto answer = [&renderers, caller](const Result<std::vector<Renderer>>& found) {
-    if (!found) {
-      caller.refuse(found.error());
-      return;
-    }
-    auto shown = nlohmann::ordered_json::array();
-    for (const auto& each : found.value()) {
-      const auto* player = renderers.known_player(caller.listener, each.id);
-      shown.push_back(renderer_json(each));
-      shown.back()["state"] = player != nullptr ? state_name(*player) : "idle";
-    }
-    caller.exchange->respond(gateway::ok({{"renderers", std::move(shown)}}));
-  };
   const auto usual = discovery.interface();
-  if (const auto chosen = take_interface(discovery, caller); chosen) {
-    renderers.list(caller.listener, query_of(caller).find("search") != "false", answer);
-  } else {
-    answer(chosen.error());
+  co_await take_interface(discovery, caller);
+  auto listing = renderers.list(caller.listener, query_of(caller).find("search") != "false");
+  discovery.use_interface(usual);  // The choice holds only for the search that has just begun.
+  const auto found = co_await std::move(listing);
+  auto shown = nlohmann::ordered_json::array();
+  for (const auto& each : found) {
+    const auto* player = renderers.known_player(caller.listener, each.id);
+    shown.push_back(renderer_json(each));
+    shown.back()["state"] = player != nullptr ? state_name(*player) : "idle";
   }
-  discovery.use_interface(usual);
+  caller.exchange->respond(gateway::ok({{"renderers", std::move(shown)}}));
+  co_return {};
 }
 
-void give_order(RendererService& renderers, const Caller& caller, const std::string& typed,
-                const ReadOrder& read) {
-  if (const auto chosen = take_interface(renderers.discovery(), caller); !chosen) {
-    caller.refuse(chosen.error());
-    return;
+Task<> give_order(RendererService& renderers, Caller caller, std::string typed,
+                  const ReadOrder& read) {
+  co_await take_interface(renderers.discovery(), caller);
+  const auto order = co_await read(caller);
+  const bool is_get = caller.exchange->request().method == "GET";
+  Result<Player*> found = renderers.known_player(caller.listener, typed);
+  if (found.value() == nullptr || order.needs != Needs::player) {
+    found = co_await renderers.find_player(caller.listener, typed).result();
   }
-  const auto order = read(caller);
-  if (!order) {
-    caller.refuse(order.error());
-    return;
-  }
-  const auto carry_out = [&renderers, caller, typed,
-                          given = order.value()](const Result<Player*>& found) {
-    const bool has_gone = !found && found.error().code == ErrorCode::unreachable;
-    auto* absent = has_gone ? renderers.known_player(caller.listener, typed) : nullptr;
-    if (found || (absent != nullptr && given.needs != Needs::device)) {
-      auto& player = found ? *found.value() : *absent;
-      if (caller.exchange->request().method != "GET") {
-        player.note_touch();
-        player.former_queues().note_order(caller.listener);
-      }
-      given.carry_out(player, caller);
-    } else if (absent != nullptr) {
-      caller.answer(*absent, found.error());
-    } else if (caller.exchange->request().method == "GET" &&
-               query_of(caller).find("optional") == "true") {
-      http::Response none;
-      none.status = 204;
-      caller.exchange->respond(std::move(none));
-    } else {
-      caller.refuse(found.error());
+  const bool has_gone = !found && found.error().code == ErrorCode::unreachable;
+  auto* absent = has_gone ? renderers.known_player(caller.listener, typed) : nullptr;
+  if (found || (absent != nullptr && order.needs != Needs::device)) {
+    auto& player = found ? *found.value() : *absent;
+    if (!is_get) {
+      player.note_touch();
+      player.former_queues().note_order(caller.listener);
     }
-  };
-  auto* known = renderers.known_player(caller.listener, typed);
-  if (known != nullptr && order.value().needs == Needs::player) {
-    carry_out(known);
+    order.carry_out(player, caller);
+  } else if (absent != nullptr) {
+    caller.answer(*absent, found.error());
+  } else if (is_get && query_of(caller).find("optional") == "true") {
+    http::Response none;
+    none.status = 204;
+    caller.exchange->respond(std::move(none));
   } else {
-    renderers.find_player(caller.listener, typed, carry_out);
+    co_return found.error();
   }
+  co_return {};
 }
 
 }  // namespace
@@ -271,21 +235,25 @@ void add_renderer_routes(http::Router& router, RendererService& renderers, const
                          const gateway::Capabilities* capabilities) {
   router.add({"GET", "/api/v1/renderers"},
              [&renderers, listener](const http::ExchangePtr& exchange, const auto& /*values*/) {
-               list_renderers(renderers, {listener, nullptr, exchange});
+               const Caller caller{listener, nullptr, exchange};
+               caller.serve(list_renderers(renderers, caller));
              });
   const auto add = [&](const char* method, const std::string& tail, const ReadOrder& read) {
-    router.add(
-        {method, "/api/v1/renderers/{renderer}" + tail},
-        [&renderers, listener, capabilities, read](const http::ExchangePtr& exchange,
-                                                   const http::PathValues& values) {
-          give_order(renderers, {listener, capabilities, exchange}, values.at("renderer"), read);
-        });
+    router.add({method, "/api/v1/renderers/{renderer}" + tail},
+               [&renderers, listener, capabilities, read](const http::ExchangePtr& exchange,
+                                                          const http::PathValues& values) {
+                 const Caller caller{listener, capabilities, exchange};
+                 caller.serve(give_order(renderers, caller, values.at("renderer"), read));
+               });
   };
   const auto always = [](const Order& order) {
     return [order](const Caller& /*caller*/) { return order; };
   };
   const auto change = [&renderers](Player& player, const Caller& caller) {
-    change_queue(player, caller, renderers);
+    caller.serve(change_queue(player, caller, renderers));
+  };
+  const auto show = [](Player& player, const Caller& caller) {
+    caller.serve(show_queue(player, caller));
   };
   add("GET", "", [&renderers](const Caller& caller) { return read_status(renderers, caller); });
   add("POST", "/play", read_play);
@@ -296,7 +264,7 @@ void add_renderer_routes(http::Router& router, RendererService& renderers, const
   add("POST", "/stop", always({order_to(&Player::stop).carry_out, Needs::device_if_there}));
   add("POST", "/seek", read_seek);
   add("POST", "/tracks", read_tracks);
-  add("GET", "/queue", always({show_queue, Needs::player}));
+  add("GET", "/queue", always({show, Needs::player}));
   add("PUT", "/queue", always({change}));
   add("PUT", "/sleep", read_sleep);
   add("PUT", "/subtitle-style", read_subtitle_style);

@@ -28,25 +28,23 @@ std::vector<Player*> RendererService::players_of(const Listener& listener) {
   return players;
 }
 
-void RendererService::list(const Listener& listener, bool searches,
-                           const media::Reply<std::vector<Renderer>>& reply) {
-  std::vector<Renderer> screens;
+Task<std::vector<Renderer>> RendererService::list(const Listener& listener, bool searches) {
+  std::vector<Renderer> outputs;
   for (const auto* screen : screens_of(listener)) {
-    screens.push_back(screen->renderer());
+    outputs.push_back(screen->renderer());
   }
-  const auto add_screens = [screens, reply](Result<std::vector<Renderer>> found) {
-    if (found) {
-      found.value().insert(found.value().begin(), screens.begin(), screens.end());
-    }
-    reply(found || screens.empty() ? found : screens);
-  };
   if (!may_use_lan(listener.login)) {
-    reply(screens);
-  } else if (searches) {
-    discovery_.list(add_screens);
-  } else {
-    add_screens(discovery_.known());
+    co_return outputs;
   }
+  Result<std::vector<Renderer>> found = discovery_.known();
+  if (searches) {
+    const auto search = [this](const auto& reply) { discovery_.list(reply); };
+    found = co_await Task<std::vector<Renderer>>::of_reply(search).result();
+  }
+  if (found) {
+    outputs.insert(outputs.end(), found.value().begin(), found.value().end());
+  }
+  co_return outputs.empty() ? found : outputs;
 }
 
 Player* RendererService::known_player(const Listener& listener, const std::string& id) {
@@ -58,8 +56,7 @@ Player* RendererService::known_player(const Listener& listener, const std::strin
   return nullptr;
 }
 
-void RendererService::find_player(const Listener& listener, const std::string& typed,
-                                  const media::Reply<Player*>& reply) {
+Task<Player*> RendererService::find_player(const Listener& listener, const std::string& typed) {
   auto& last_id = last_ids_[listener.login.id];
   const bool means_current = typed == "current";
   auto busy = players_of(listener);
@@ -69,54 +66,43 @@ void RendererService::find_player(const Listener& listener, const std::string& t
                           : typed != player->renderer().id);
   });
   if (busy.size() == 1) {
-    reply(busy.front());
-    return;
+    co_return busy.front();
   }
   if (means_current && (!busy.empty() || last_id.empty())) {
-    reply(Error{ErrorCode::value_invalid,
-                std::string(busy.empty() ? "no renderer has been used yet"
-                                         : "several renderers are playing") +
-                    ": name one of `hearth renderer ls` with --on"});
-    return;
+    co_return Error{ErrorCode::value_invalid,
+                    std::string(busy.empty() ? "no renderer has been used yet"
+                                             : "several renderers are playing") +
+                        ": name one of `hearth renderer ls` with --on"};
   }
   const auto wanted = means_current ? last_id : typed;
   for (auto* screen : screens_of(listener)) {
     if (screen->renderer().id == wanted || name_key(screen->renderer().name) == name_key(wanted)) {
       last_id = screen->renderer().id;
-      reply(screen);
-      return;
+      co_return screen;
     }
   }
-  if (may_use_lan(listener.login)) {
-    find_in_lan(listener, wanted, reply);
-  } else {
-    reply(screen_has_ended());
+  if (!may_use_lan(listener.login)) {
+    co_return screen_has_ended();
   }
+  co_return co_await find_in_lan(listener, wanted);
 }
 
-void RendererService::find_in_lan(const Listener& listener, const std::string& typed,
-                                  const media::Reply<Player*>& reply) {
-  discovery_.find(typed, [this, listener, reply](const Result<Renderer>& found) {
-    if (!found) {
-      reply(found.error());
-      return;
-    }
-    // The owner may have said no during the search.
-    if (!may_use_lan(listener.login)) {
-      reply(screen_has_ended());
-      return;
-    }
-    last_ids_[listener.login.id] = found.value().id;
-    auto& each =
-        players_.try_emplace(found.value().id, context_, discovery_.control()).first->second;
-    each.device.set_target(found.value());
-    reply(&each.player);
-  });
+Task<Player*> RendererService::find_in_lan(Listener listener, const std::string& typed) {
+  const auto search = [&](const auto& reply) { discovery_.find(typed, reply); };
+  const auto found = co_await Task<Renderer>::of_reply(search);
+  // The owner may have said no during the search.
+  if (!may_use_lan(listener.login)) {
+    co_return screen_has_ended();
+  }
+  last_ids_[listener.login.id] = found.id;
+  auto& each = players_.try_emplace(found.id, context_, discovery_.control()).first->second;
+  each.device.set_target(found);
+  co_return &each.player;
 }
 
 void RendererService::search_again(const Listener& listener, const std::string& id) {
   if (players_.contains(id)) {
-    find_in_lan(listener, id, [](const Result<Player*>& /*found*/) {});
+    find_in_lan(listener, id).detach();
   }
 }
 

@@ -24,14 +24,12 @@ class RendererService final {
       : context_(std::move(context)), discovery_(context_.loop, context_.glib) {}
 
   /// The listener's screens, and then the renderers of the LAN if they may use those. Unless it
-  /// `searches`, it replies at once with the renderers that were seen before.
+  /// `searches`, it ends at once with the renderers that were seen before.
   /// Errors: those of `Discovery::list`, unless there is a screen.
-  void list(const Listener& listener, bool searches,
-            const media::Reply<std::vector<Renderer>>& reply);
+  Task<std::vector<Renderer>> list(const Listener& listener, bool searches);
   /// `typed` is as `choose_renderer` takes it. "current" is the output on which the listener plays
   /// or, if there is none, the one that they named last. Errors: those of `Discovery::find`.
-  void find_player(const Listener& listener, const std::string& typed,
-                   const media::Reply<Player*>& reply);
+  Task<Player*> find_player(const Listener& listener, const std::string& typed);
   /// The player of the output with this id, whether or not that answers. Null if there is none.
   [[nodiscard]] Player* known_player(const Listener& listener, const std::string& id);
   /// Looks for a renderer that has gone, and lets its player follow it to another address or port.
@@ -66,8 +64,7 @@ class RendererService final {
 
   [[nodiscard]] std::vector<Player*> screens_of(const Listener& listener);
   [[nodiscard]] std::vector<Player*> players_of(const Listener& listener);
-  void find_in_lan(const Listener& listener, const std::string& typed,
-                   const media::Reply<Player*>& reply);
+  Task<Player*> find_in_lan(Listener listener, const std::string& typed);
   void stop_lan(bool of_local_token);
 
   PlayerContext context_;

@@ -9,8 +9,8 @@
 
 namespace hearth::renderer {
 
-void TrackServer::offer(const NodeId& home, const home::Item& item, const TrackWishes& wishes,
-                        Millis start, const media::Reply<dlna::Offer>& reply) {
+Task<dlna::Offer> TrackServer::offer(const NodeId& home, home::Item item, const TrackWishes& wishes,
+                                     Millis start) {
   home_ = home;
   // Wishes name the tracks of the version that plays, so that is found first.
   if (const auto plain =
@@ -19,8 +19,7 @@ void TrackServer::offer(const NodeId& home, const home::Item& item, const TrackW
     auto version = media::version_named(item, plain->value().version);
     version.versions.clear();
     versions_[item.id] = version.id;
-    offer(home, version, wishes, start, reply);
-    return;
+    item = std::move(version);
   }
   auto choices = choices_for(item, wishes);
   // A renderer that gets the original starts with its default track, whatever the person speaks.
@@ -29,15 +28,13 @@ void TrackServer::offer(const NodeId& home, const home::Item& item, const TrackW
   if (!choices.sound && spoken && item.details.sounds[*spoken] != media::sound_of(item, {})) {
     choices.sound = spoken;
   }
-  const auto wanted = offer_from(item, choices, static_cast<std::uint64_t>(start.count()));
-  if (!wanted || wanted.value().rendition.start_ms == 0) {
-    reply(wanted);
-    return;
+  auto wanted = co_await offer_from(item, choices, static_cast<std::uint64_t>(start.count()));
+  if (wanted.rendition.start_ms == 0) {
+    co_return wanted;
   }
-  media::find_true_start(context_.source, home_, item, wanted.value().rendition,
-                         [this, item, choices, reply](std::uint64_t start_ms) {
-                           reply(offer_from(item, choices, start_ms));
-                         });
+  const media::Library library(context_.source, home_);
+  const auto start_ms = co_await media::find_true_start(library, item, wanted.rendition);
+  co_return offer_from(item, choices, start_ms);
 }
 
 Result<dlna::Offer> TrackServer::offer_from(const home::Item& item,
@@ -52,12 +49,9 @@ Result<dlna::Offer> TrackServer::offer_from(const home::Item& item,
                                              const std::string& /*agent*/) {
       return address == only;
     };
-    auto started =
-        dlna::MediaServer::start(context_.loop, context_.glib, context_.source, std::move(options));
-    if (!started) {
-      return started.error();
-    }
-    server_ = std::move(started.value());
+    HEARTH_TRY_VALUE(started, dlna::MediaServer::start(context_.loop, context_.glib,
+                                                       context_.source, std::move(options)));
+    server_ = std::move(started);
   }
   const auto description = fmt::format("{} {}\n{}\n{}", target_.model, target_.name,
                                        target_.model_number, fmt::join(target_.aliases, "\n"));

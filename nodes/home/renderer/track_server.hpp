@@ -30,10 +30,10 @@ class TrackServer {
   /// `sink` is the renderer's list of formats.
   void set_sink(const std::string& sink) { sink_ = sink; }
   [[nodiscard]] const std::string& sink() const { return sink_; }
-  /// A converted film may begin at the key frame before `start`. It may reply inside the call.
+  /// A converted film may begin at the key frame before `start`.
   /// Errors: those of `dlna::MediaServer::start` and `dlna::MediaServer::offer`.
-  void offer(const NodeId& home, const home::Item& item, const TrackWishes& wishes, Millis start,
-             const media::Reply<dlna::Offer>& reply);
+  Task<dlna::Offer> offer(const NodeId& home, home::Item item, const TrackWishes& wishes,
+                          Millis start);
   [[nodiscard]] bool was_fetched(const ItemId& item) const {
     const auto version = versions_.find(item);
     return server_ && server_->was_fetched(version == versions_.end() ? item : version->second);

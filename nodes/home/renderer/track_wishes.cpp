@@ -6,6 +6,7 @@
 #include "nodes/home/media/track_choice.hpp"
 
 #include <algorithm>
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <fmt/format.h>
@@ -93,37 +94,33 @@ Result<void> check_wishes(const home::Item& item, const TrackWishes& wishes) {
   return {};
 }
 
-void remember_wishes(const std::shared_ptr<media::MediaSource>& source, const NodeId& home,
-                     const ItemId& file, const TrackWishes& wishes) {
-  source->show(home, file, [source, home, wishes](const Result<home::Item>& item) {
-    const auto choices = item ? choices_for(item.value(), wishes) : media::PlaybackChoices{};
-    if (choices.sound || choices.subtitle || choices.wants_forced_only) {
-      source->record(home, {home::SetLanguages{media::languages_choosing(item.value(), choices)}},
-                     [source](const auto& /*saved*/) {});
-    }
-  });
+Task<> remember_wishes(std::shared_ptr<media::MediaSource> source, NodeId home, ItemId file,
+                       TrackWishes wishes) {
+  const media::Library library(*source, home);
+  const auto item = co_await library.show(file);
+  const auto choices = choices_for(item, wishes);
+  if (choices.sound || choices.subtitle || choices.wants_forced_only) {
+    const home::PersonalChange change{home::SetLanguages{media::languages_choosing(item, choices)}};
+    co_await library.record(change);
+  }
+  co_return {};
 }
 
-void ask_if_within_album(media::MediaSource& source, const NodeId& home, const TrackList& list,
-                         const home::Item& song, const std::function<void(bool)>& reply) {
+Task<bool> is_within_album(media::Library library, const TrackList& list, const home::Item& song) {
   const auto album = song.context.album;
   if (list.ids.size() == 1 || list.unshuffled || album.is_zero()) {
-    reply(list.ids.size() == 1);
-    return;
+    co_return list.ids.size() == 1;
   }
-  const auto before = list.ids[list.index == 0 ? 1 : list.index - 1];
-  const auto after = list.ids[list.index + 1 == list.ids.size() ? list.index - 1 : list.index + 1];
-  const auto shares_album = [album](const Result<home::Item>& other) {
-    return other && other.value().context.album == album;
-  };
-  source.show(home, before, [&source, home, after, shares_album, reply](const auto& earlier) {
-    if (shares_album(earlier)) {
-      reply(true);
-      return;
+  const std::array neighbours{
+      list.ids[list.index == 0 ? 1 : list.index - 1],
+      list.ids[list.index + 1 == list.ids.size() ? list.index - 1 : list.index + 1]};
+  for (const auto& id : neighbours) {
+    const auto other = co_await library.show(id).result();
+    if (other && other.value().context.album == album) {
+      co_return true;
     }
-    source.show(home, after,
-                [shares_album, reply](const auto& later) { reply(shares_album(later)); });
-  });
+  }
+  co_return false;
 }
 
 std::vector<std::string> sound_names(const home::Item& item) {

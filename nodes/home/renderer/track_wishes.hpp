@@ -1,11 +1,10 @@
 #pragma once
 
 #include "messages/base/result.hpp"
-#include "nodes/home/media/media_source.hpp"
+#include "nodes/home/media/library.hpp"
 #include "nodes/home/media/playback_plan.hpp"
 #include "nodes/home/renderer/track_list.hpp"
 
-#include <functional>
 #include <memory>
 #include <string>
 #include <vector>
@@ -27,13 +26,12 @@ struct TrackWishes {
 [[nodiscard]] Result<void> check_wishes(const home::Item& item, const TrackWishes& wishes);
 
 /// Has the home remember `wishes` for the video `file`, as a choice of the person behind `source`.
-void remember_wishes(const std::shared_ptr<media::MediaSource>& source, const NodeId& home,
-                     const ItemId& file, const TrackWishes& wishes);
+Task<> remember_wishes(std::shared_ptr<media::MediaSource> source, NodeId home, ItemId file,
+                       TrackWishes wishes);
 
 /// Tells whether `song`, the current entry of `list`, is alone in it or stands beside a song of its
-/// album, in a list that is not shuffled. It may reply inside the call.
-void ask_if_within_album(media::MediaSource& source, const NodeId& home, const TrackList& list,
-                         const home::Item& song, const std::function<void(bool)>& reply);
+/// album, in a list that is not shuffled. It never fails.
+Task<bool> is_within_album(media::Library library, const TrackList& list, const home::Item& song);
 
 /// Names for people, by the indexes of `media::PlaybackChoices`.
 [[nodiscard]] std::vector<std::string> sound_names(const home::Item& item);

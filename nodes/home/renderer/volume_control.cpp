@@ -38,24 +38,24 @@ unsigned VolumeScale::level_for(unsigned percent, unsigned present) const {
   return percent > before ? level + 1 : level - 1;
 }
 
-void VolumeControl::change(std::optional<unsigned> percent, const media::Reply<unsigned>& reply) {
+Task<unsigned> VolumeControl::change(std::optional<unsigned> percent) {
   if (!scale_) {
-    control_.describe_volume(target_, [this, percent, reply](const Result<Outputs>& range) {
-      // A guessed scale could make a speaker very loud.
-      if (!range && range.error().code == ErrorCode::unreachable) {
-        reply(range.error());
-        return;
-      }
-      scale_ = scale_in(range);
-      change(percent, reply);
-    });
-  } else if (percent) {
-    set(*percent, reply);
-  } else {
-    read_level([this, reply](const Result<unsigned>& level) {
-      reply(level ? Result<unsigned>(scale_->percent_of(level.value())) : level);
-    });
+    const auto range = co_await control_.describe_volume(target_).result();
+    // A guessed scale could make a speaker very loud.
+    if (!range && range.error().code == ErrorCode::unreachable) {
+      co_return range.error();
+    }
+    scale_ = scale_in(range);
   }
+  if (percent) {
+    const auto present = co_await read_level().result();
+    const auto wanted = scale_->level_for(*percent, present ? present.value() : UINT16_MAX);
+    auto action = action_to("Set");
+    action.arguments.emplace_back("DesiredVolume", std::to_string(wanted));
+    co_await control_.call(target_, action);
+  }
+  const auto level = co_await read_level();
+  co_return scale_->percent_of(level);
 }
 
 Action VolumeControl::action_to(const std::string& verb) const {
@@ -64,29 +64,14 @@ Action VolumeControl::action_to(const std::string& verb) const {
              : Action{verb + "Volume", {{"Channel", "Master"}}, {}, Service::rendering};
 }
 
-void VolumeControl::read_level(const media::Reply<unsigned>& reply) {
+Task<unsigned> VolumeControl::read_level() {
   auto action = action_to("Get");
   action.results = {"CurrentVolume"};
-  control_.call(target_, action, [this, reply](const Result<Outputs>& answer) {
-    if (!answer) {
-      reply(answer.error());
-    } else if (const auto level = volume_in(answer.value()[0])) {
-      reply(*level);
-    } else {
-      reply(Error{ErrorCode::not_convertible, target_.name + " reports no volume"});
-    }
-  });
-}
-
-void VolumeControl::set(unsigned percent, const media::Reply<unsigned>& reply) {
-  read_level([this, percent, reply](const Result<unsigned>& present) {
-    const auto level = scale_->level_for(percent, present ? present.value() : UINT16_MAX);
-    auto action = action_to("Set");
-    action.arguments.emplace_back("DesiredVolume", std::to_string(level));
-    control_.call(target_, action, [this, reply](const Result<Outputs>& done) {
-      done ? change({}, reply) : reply(done.error());
-    });
-  });
+  const auto answer = co_await control_.call(target_, action);
+  if (const auto level = volume_in(answer[0])) {
+    co_return *level;
+  }
+  co_return Error{ErrorCode::not_convertible, target_.name + " reports no volume"};
 }
 
 }  // namespace hearth::renderer

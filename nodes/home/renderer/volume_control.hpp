@@ -26,13 +26,12 @@ class VolumeControl {
   VolumeControl(ControlPoint& control, const Renderer& target)
       : control_(control), target_(target) {}
 
-  /// Sets the volume if `percent` is given, and replies with what the renderer then reports.
-  void change(std::optional<unsigned> percent, const media::Reply<unsigned>& reply);
+  /// Sets the volume if `percent` is given, and gives what the renderer then reports.
+  Task<unsigned> change(std::optional<unsigned> percent);
 
  private:
   [[nodiscard]] Action action_to(const std::string& verb) const;
-  void read_level(const media::Reply<unsigned>& reply);
-  void set(unsigned percent, const media::Reply<unsigned>& reply);
+  Task<unsigned> read_level();
 
   ControlPoint& control_;
   const Renderer& target_;

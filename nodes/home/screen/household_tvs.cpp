@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <fmt/format.h>
+#include <utility>
 #include <variant>
 
 namespace hearth::screen {
@@ -13,21 +14,16 @@ namespace hearth::screen {
 namespace {
 
 using home::GrantKind;
-using ShownGrants = Result<std::vector<home::Grant>>;
 
-/// Unlike `MediaSource::manage`, this keeps the question's nonce.
-void manage_as(ScreenService& screens, const home::GrantId& login,
-               const home::AccessQuestion& question,
-               const media::Reply<std::vector<home::Grant>>& reply) {
+/// Unlike `Library::manage`, this keeps the question's nonce.
+Task<std::vector<home::Grant>> manage_as(ScreenService& screens, const home::GrantId& login,
+                                         const home::AccessQuestion& question) {
   const auto& context = screens.context();
-  context.source.ask_as(login, context.home, question,
-                        [reply](const Result<home::LibraryAnswer>& answer) {
-                          if (answer) {
-                            reply(std::get<home::AccessShown>(answer.value()).grants);
-                          } else {
-                            reply(answer.error());
-                          }
-                        });
+  const auto ask = [&](const auto& reply) {
+    context.source.ask_as(login, context.home, question, reply);
+  };
+  auto answer = co_await Task<home::LibraryAnswer>::of_reply(ask);
+  co_return std::move(std::get<home::AccessShown>(answer).grants);
 }
 
 /// A mistyped name must not open the whole library, nor a new TV change what somebody else sees.
@@ -52,60 +48,38 @@ Result<void> check_tv_folders(const TvWish& wish, const std::vector<home::Grant>
 
 }  // namespace
 
-void add_household_tv(ScreenService& screens, const home::Grant& login, const TvWish& wish,
-                      const media::Reply<home::Grant>& reply) {
-  const auto key = screens.policy().find_household_tv(wish.code, login, http::EventLoop::now());
-  if (!key) {
-    reply(key.error());
-    return;
-  }
-  const auto on_stored = [&screens, key, reply](const ShownGrants& stored) {
-    if (stored) {
-      screens.sign_in(key.value(), stored.value().at(0), ScreenService::Token::is_new);
-      reply(stored.value().at(0));
-    } else {
-      reply(stored.error());
-    }
-  };
+Task<home::Grant> add_household_tv(ScreenService& screens, const home::Grant& login,
+                                   const TvWish& wish) {
+  const auto key =
+      co_await screens.policy().find_household_tv(wish.code, login, http::EventLoop::now());
+  const home::AccessQuestion list{home::ListGrants{GrantKind::person}};
+  const auto persons = co_await manage_as(screens, login.id, list);
+  co_await check_tv_folders(wish, persons);
   // With the browser's key as the nonce, two approvals of one code make one grant.
   const home::AccessQuestion create{
       .command = home::AddTv{wish.name,
                              {wish.person, wish.folders.value_or(std::vector<ItemId>()),
                               wish.is_same_person}},
-      .nonce = home::ChangeId{key.value().bytes}};
-  manage_as(screens, login.id, {home::ListGrants{GrantKind::person}},
-            [&screens, id = login.id, wish, create, on_stored](const ShownGrants& persons) {
-              if (!persons) {
-                on_stored(persons);
-              } else if (const auto checked = check_tv_folders(wish, persons.value())) {
-                manage_as(screens, id, create, on_stored);
-              } else {
-                on_stored(checked.error());
-              }
-            });
+      .nonce = home::ChangeId{key.bytes}};
+  const auto stored = co_await manage_as(screens, login.id, create);
+  screens.sign_in(key, stored.at(0), ScreenService::Token::is_new);
+  co_return stored.at(0);
 }
 
-void list_household_tvs(ScreenService& screens,
-                        const media::Reply<std::vector<home::Grant>>& reply) {
-  manage_as(screens, {}, {home::ListGrants{GrantKind::screen}}, reply);
+Task<std::vector<home::Grant>> list_household_tvs(ScreenService& screens) {
+  return manage_as(screens, {}, {home::ListGrants{GrantKind::screen}});
 }
 
-void remove_household_tv(ScreenService& screens, const home::Grant& login, const home::GrantId& id,
-                         const media::Reply<home::Grant>& reply) {
-  manage_as(screens, login.id, {home::RevokeGrant{GrantKind::screen, id}},
-            [&screens, id, reply](const ShownGrants& ended) {
-              if (ended) {
-                screens.end(id);
-                reply(ended.value().at(0));
-              } else {
-                reply(ended.error());
-              }
-            });
+Task<home::Grant> remove_household_tv(ScreenService& screens, const home::Grant& login,
+                                      const home::GrantId& id) {
+  const home::AccessQuestion revoke{home::RevokeGrant{GrantKind::screen, id}};
+  const auto ended = co_await manage_as(screens, login.id, revoke);
+  screens.end(id);
+  co_return ended.at(0);
 }
 
-void ask_about_viewers(ScreenService& screens, const home::Grant& login,
-                       const home::AccessCommand& command,
-                       const media::Reply<std::vector<home::Grant>>& reply) {
+Task<std::vector<home::Grant>> ask_about_viewers(ScreenService& screens, const home::Grant& login,
+                                                 const home::AccessCommand& command) {
   // On the wire, a question about the viewers of no TV would be one about the TVs themselves.
   const Overloaded names_tv{
       [](const OneOf<home::ListViewers, home::AddViewer, home::RemoveViewer> auto& each) {
@@ -113,32 +87,26 @@ void ask_about_viewers(ScreenService& screens, const home::Grant& login,
       },
       [](const auto& /*other*/) { return false; }};
   if (!std::visit(names_tv, command)) {
-    reply(Error{ErrorCode::not_found, "no TV of the household has this id"});
-    return;
+    co_return Error{ErrorCode::not_found, "no TV of the household has this id"};
   }
-  manage_as(screens, login.id,
-            {.command = command, .nonce = home::ChangeId{key_of(draw_secret()).bytes}}, reply);
+  const home::AccessQuestion question{.command = command,
+                                      .nonce = home::ChangeId{key_of(draw_secret()).bytes}};
+  co_return co_await manage_as(screens, login.id, question);
 }
 
-void sign_in_household_tv(ScreenService& screens, const std::string& token, home::Network from,
-                          const media::Reply<std::string>& reply) {
+Task<std::string> sign_in_household_tv(ScreenService& screens, const std::string& token,
+                                       home::Network from) {
   const auto proof = home::question_for(GrantKind::screen, token);
   if (!proof || from != home::Network::home) {
-    reply(Error{ErrorCode::login_needed, ""});
-    return;
+    co_return Error{ErrorCode::login_needed, ""};
   }
-  manage_as(screens, {}, {.command = *proof, .in_lan = true},
-            [&screens, known = proof->secret, reply](const ShownGrants& held) {
-              if (!held) {
-                reply(held.error());
-                return;
-              }
-              auto grant = held.value().at(0);
-              grant.secret = known;
-              const auto secret = draw_secret();
-              screens.sign_in(key_of(secret), grant, ScreenService::Token::is_known);
-              reply(secret);
-            });
+  const home::AccessQuestion verify{.command = *proof, .in_lan = true};
+  const auto held = co_await manage_as(screens, home::GrantId{}, verify);
+  auto grant = held.at(0);
+  grant.secret = proof->secret;
+  const auto secret = draw_secret();
+  screens.sign_in(key_of(secret), grant, ScreenService::Token::is_known);
+  co_return secret;
 }
 
 }  // namespace hearth::screen

@@ -21,20 +21,18 @@ struct TvWish {
 
 /// Errors: those of `ScreenPolicy::find_household_tv` and of `AccessQuestion`, and `value_invalid`
 /// if the folders are missing, or are not those that the person has.
-void add_household_tv(ScreenService& screens, const home::Grant& login, const TvWish& wish,
-                      const media::Reply<home::Grant>& reply);
+Task<home::Grant> add_household_tv(ScreenService& screens, const home::Grant& login,
+                                   const TvWish& wish);
 /// Also those that are off.
-void list_household_tvs(ScreenService& screens,
-                        const media::Reply<std::vector<home::Grant>>& reply);
+Task<std::vector<home::Grant>> list_household_tvs(ScreenService& screens);
 /// Errors: `not_found`, `not_allowed`.
-void remove_household_tv(ScreenService& screens, const home::Grant& login, const home::GrantId& id,
-                         const media::Reply<home::Grant>& reply);
+Task<home::Grant> remove_household_tv(ScreenService& screens, const home::Grant& login,
+                                      const home::GrantId& id);
 /// `command` is `home::ListViewers`, `AddViewer` or `RemoveViewer`.
-void ask_about_viewers(ScreenService& screens, const home::Grant& login,
-                       const home::AccessCommand& command,
-                       const media::Reply<std::vector<home::Grant>>& reply);
+Task<std::vector<home::Grant>> ask_about_viewers(ScreenService& screens, const home::Grant& login,
+                                                 const home::AccessCommand& command);
 /// Trades a TV's token for the secret of a screen. Error: `login_needed` if it does not hold.
-void sign_in_household_tv(ScreenService& screens, const std::string& token, home::Network from,
-                          const media::Reply<std::string>& reply);
+Task<std::string> sign_in_household_tv(ScreenService& screens, const std::string& token,
+                                       home::Network from);
 
 }  // namespace hearth::screen

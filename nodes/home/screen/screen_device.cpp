@@ -110,36 +110,36 @@ void ScreenDevice::set_overlay(const renderer::Overlay& overlay) {
   }
 }
 
-void ScreenDevice::poll(const media::Reply<renderer::Observation>& reply) {
+Task<renderer::Observation> ScreenDevice::poll() {
   if (!is_online()) {
-    reply(Error{ErrorCode::unreachable,
-                description_.name + " is gone: reload its page, or add it again"});
-    return;
+    co_return Error{ErrorCode::unreachable,
+                    description_.name + " is gone: reload its page, or add it again"};
   }
   auto seen = last_.seen;
   if (seen.transport == Transport::playing && seen.position > Millis{0}) {
     seen.age = std::min(std::chrono::round<Millis>(http::EventLoop::now() - seen_at_), silence_max);
     seen.position += seen.age;
   }
-  reply(seen);
+  co_return seen;
 }
 
 /// A page that was approved a moment ago has yet to say what it plays.
-void ScreenDevice::prepare(const renderer::Done& done) {
-  if (browser_ || !is_online()) {
-    done(browser_ ? Result<void>() : Error{ErrorCode::unreachable, description_.name + " is gone"});
-    return;
+Task<> ScreenDevice::prepare() {
+  while (!browser_) {
+    if (!is_online()) {
+      co_return Error{ErrorCode::unreachable, description_.name + " is gone"};
+    }
+    co_await Task<>::after(loop_, Millis{20});
   }
-  prepare_timer_ = loop_.after(Millis{20}, [this, done] { prepare(done); });
+  co_return {};
 }
 
-void ScreenDevice::offer(const NodeId& home, const home::Item& item,
-                         const renderer::TrackWishes& wishes, Millis from,
-                         const media::Reply<dlna::Offer>& reply) {
+Task<dlna::Offer> ScreenDevice::offer(const NodeId& home, const home::Item& item,
+                                      const renderer::TrackWishes& wishes, Millis from) {
   const auto& track =
       offered_.emplace(track_for(browser_.value_or(Browser{}), home, item, wishes, from));
   offered_from_ = from;
-  reply(dlna::Offer(track.offer));
+  co_return track.offer;
 }
 
 void ScreenDevice::publish_tracks() {
@@ -167,52 +167,52 @@ void ScreenDevice::withdraw() {
   change(Transport::stopped);
 }
 
-void ScreenDevice::start(const dlna::Offer& /*offer*/, const renderer::Done& done) {
+Task<> ScreenDevice::start(const dlna::Offer& /*offer*/) {
   track_ = offered_;
   is_paused_ = false;
   change(Transport::transitioning);
-  done({});
+  co_return {};
 }
 
-void ScreenDevice::set_next(const dlna::Offer& offer, const renderer::Done& done) {
+Task<> ScreenDevice::set_next(const dlna::Offer& offer) {
   next_ = offer.url.empty() ? std::nullopt : offered_;
   change(last_.seen.transport);
-  done({});
+  co_return {};
 }
 
-void ScreenDevice::play(const renderer::Done& done) {
+Task<> ScreenDevice::play() {
   is_paused_ = false;
   change(Transport::playing);
-  done({});
+  co_return {};
 }
 
-void ScreenDevice::pause(const renderer::Done& done) {
+Task<> ScreenDevice::pause() {
   is_paused_ = true;
   last_.seen.position = {};  // The player's own estimate is newer.
   change(Transport::paused);
-  done({});
+  co_return {};
 }
 
-void ScreenDevice::stop(const renderer::Done& done) {
+Task<> ScreenDevice::stop() {
   withdraw();
-  done({});
+  co_return {};
 }
 
-void ScreenDevice::seek(Millis position, const renderer::Done& done) {
+Task<> ScreenDevice::seek(Millis position) {
   if (std::exchange(offered_from_, Millis{0}) != position || position == Millis{0}) {
     ++seeks_;
     last_.seen.position = seek_target_ = position;
     change(last_.seen.transport);
   }
-  done({});
+  co_return {};
 }
 
-void ScreenDevice::volume(std::optional<unsigned> percent, const media::Reply<unsigned>& reply) {
+Task<unsigned> ScreenDevice::volume(std::optional<unsigned> percent) {
   if (percent) {
     volume_ = *percent;
     change(last_.seen.transport);
   }
-  reply(volume_);
+  co_return volume_;
 }
 
 }  // namespace hearth::screen

@@ -49,19 +49,19 @@ class ScreenDevice final : public renderer::Device {
   [[nodiscard]] bool levels_songs() const override { return true; }
   [[nodiscard]] bool draws_overlay() const override { return true; }
   void set_overlay(const renderer::Overlay& overlay) override;
-  void poll(const media::Reply<renderer::Observation>& reply) override;
-  void prepare(const renderer::Done& done) override;
-  void offer(const NodeId& home, const home::Item& item, const renderer::TrackWishes& wishes,
-             Millis from, const media::Reply<dlna::Offer>& reply) override;
+  Task<renderer::Observation> poll() override;
+  Task<> prepare() override;
+  Task<dlna::Offer> offer(const NodeId& home, const home::Item& item,
+                          const renderer::TrackWishes& wishes, Millis from) override;
   [[nodiscard]] bool has_fetched(const ItemId& /*item*/) const override { return true; }
   void withdraw() override;
-  void start(const dlna::Offer& offer, const renderer::Done& done) override;
-  void set_next(const dlna::Offer& offer, const renderer::Done& done) override;
-  void play(const renderer::Done& done) override;
-  void pause(const renderer::Done& done) override;
-  void stop(const renderer::Done& done) override;
-  void seek(Millis position, const renderer::Done& done) override;
-  void volume(std::optional<unsigned> percent, const media::Reply<unsigned>& reply) override;
+  Task<> start(const dlna::Offer& offer) override;
+  Task<> set_next(const dlna::Offer& offer) override;
+  Task<> play() override;
+  Task<> pause() override;
+  Task<> stop() override;
+  Task<> seek(Millis position) override;
+  Task<unsigned> volume(std::optional<unsigned> percent) override;
 
  private:
   struct Listening;
@@ -78,7 +78,6 @@ class ScreenDevice final : public renderer::Device {
   std::optional<Browser> browser_;
   std::shared_ptr<Listening> listening_;
   std::shared_ptr<void> send_timer_;
-  std::shared_ptr<void> prepare_timer_;
 
   std::optional<Track> offered_;
   Millis offered_from_ = {};  ///< The page starts there by itself, so that seek is left out.

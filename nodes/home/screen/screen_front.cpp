@@ -5,6 +5,7 @@
 #include "messages/directory/pairing_code.hpp"
 #include "nodes/common/account/qr_text.hpp"
 #include "nodes/common/http/problem.hpp"
+#include "nodes/common/http/serve.hpp"
 #include "nodes/home/api/amended_exchange.hpp"
 #include "nodes/home/api/json_body.hpp"
 #include "nodes/home/api/media_routes.hpp"
@@ -49,23 +50,20 @@ http::Response knock(ScreenService& screens, const http::Request& request) {
 }
 
 /// A browser without a token gets a code to show.
-void open_screen(ScreenService& screens, const http::ExchangePtr& exchange) {
+Task<http::Response> open_screen(ScreenService& screens, http::ExchangePtr exchange) {
   const auto& request = exchange->request();
   const auto body = gateway::json_body(request, {{"token"}});
   if (!body || !body.value().contains("token")) {
-    exchange->respond(knock(screens, request));
-    return;
+    co_return knock(screens, request);
   }
-  const auto answer = [exchange](const Result<std::string>& secret) {
-    if (secret) {
-      exchange->mark_authenticated();
-      exchange->respond(gateway::ok({{"secret", secret.value()}}));
-    } else {
-      const bool is_over = secret.error().code == ErrorCode::login_needed;
-      exchange->respond(is_over ? screen_over() : http::problem_of(secret.error()));
-    }
-  };
-  sign_in_household_tv(screens, body.value().value("token", ""), network_of(request), answer);
+  const auto token = body.value().value("token", "");
+  const auto secret = co_await sign_in_household_tv(screens, token, network_of(request)).result();
+  if (!secret) {
+    const bool is_over = secret.error().code == ErrorCode::login_needed;
+    co_return is_over ? screen_over() : http::problem_of(secret.error());
+  }
+  exchange->mark_authenticated();
+  co_return gateway::ok({{"secret", secret.value()}});
 }
 
 http::Response introduce(const ScreenService::Parts& screen, bool is_household,
@@ -112,20 +110,16 @@ Result<void> take_report(const ScreenService::Parts& screen, bool is_household,
   // The first four are in the order of `renderer::Transport`.
   constexpr auto states = std::to_array<std::string_view>(
       {"ended", "loading", "playing", "paused", "failed", "blocked"});
-  const auto body = gateway::json_body(request, {{"version", Type::number, true},
-                                                 {"state", Type::text, true},
-                                                 {"url"},
-                                                 {"positionMs", Type::number},
-                                                 {"key"},
-                                                 {"targetMs", Type::number},
-                                                 {"sound"},
-                                                 {"subtitles"},
-                                                 {"sizePercent", Type::number},
-                                                 {"delayMs", Type::integer}});
-  if (!body) {
-    return body.error();
-  }
-  const auto& json = body.value();
+  HEARTH_TRY_VALUE(json, gateway::json_body(request, {{"version", Type::number, true},
+                                                      {"state", Type::text, true},
+                                                      {"url"},
+                                                      {"positionMs", Type::number},
+                                                      {"key"},
+                                                      {"targetMs", Type::number},
+                                                      {"sound"},
+                                                      {"subtitles"},
+                                                      {"sizePercent", Type::number},
+                                                      {"delayMs", Type::integer}}));
   const auto state = json.value("state", "");
   const auto* known = std::ranges::find(states, state);
   if (known == states.end()) {
@@ -165,7 +159,7 @@ void answer_page(ScreenService& screens, const std::vector<std::string>& path,
     const auto taken = take_report(screen, is_household, request);
     exchange->respond(taken ? gateway::json_response(200, "{}") : http::problem_of(taken.error()));
   } else if (is_household) {
-    handle_tv_library(screens, *admitted, path, exchange);
+    http::serve(exchange, handle_tv_library(screens, *admitted, path, exchange));
   } else {
     exchange->respond(http::problem(404, "not_found", "There is nothing at this path."));
   }
@@ -197,7 +191,7 @@ bool handle_screen(ScreenService& screens, const http::ExchangePtr& exchange) {
   if (const auto typed = ascii_lower(request.path.substr(0, screen_path.size() + 1));
       typed == "/tv" || typed == screen_path) {
     if (request.method == "POST") {
-      open_screen(screens, exchange);
+      http::serve(exchange, open_screen(screens, exchange));
     } else {
       exchange->respond(page::html_response(200, std::string(page::html("/tv.html"))));
     }

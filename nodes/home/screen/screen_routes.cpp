@@ -56,53 +56,32 @@ nlohmann::ordered_json tv_json(ScreenService& screens, const home::Grant& tv) {
           {"createdBy", creators}};
 }
 
-media::Reply<home::Grant> answering_with_tv(ScreenService& screens,
-                                            const http::ExchangePtr& exchange) {
-  return [&screens, exchange](const Result<home::Grant>& tv) {
-    exchange->respond(tv ? gateway::ok(tv_json(screens, tv.value()))
-                         : http::problem_of(tv.error()));
-  };
-}
-
-void list_screens(ScreenService& screens, const home::Grant& login,
-                  const http::ExchangePtr& exchange) {
-  const auto answer = [&screens, login, exchange](const Result<std::vector<home::Grant>>& tvs) {
-    if (!tvs) {
-      exchange->respond(http::problem_of(tvs.error()));
-      return;
-    }
-    auto shown = nlohmann::ordered_json::array();
-    for (const auto& tv : tvs.value()) {
+Task<http::Response> list_screens(ScreenService& screens, const home::Grant& login) {
+  auto shown = nlohmann::ordered_json::array();
+  if (home::rights_of(login).is_household()) {
+    const auto tvs = co_await list_household_tvs(screens);
+    for (const auto& tv : tvs) {
       shown.push_back(tv_json(screens, tv));
     }
-    for (const auto& [id, screen] : screens.policy().screens()) {
-      if (may_see(login, screen) && !screen.is_household()) {
-        shown.push_back(screen_json(screens, screen));
-      }
-    }
-    exchange->respond(gateway::ok({{"screens", shown}}));
-  };
-  if (home::rights_of(login).is_household()) {
-    list_household_tvs(screens, answer);
-  } else {
-    answer(std::vector<home::Grant>());
   }
+  for (const auto& [id, screen] : screens.policy().screens()) {
+    if (may_see(login, screen) && !screen.is_household()) {
+      shown.push_back(screen_json(screens, screen));
+    }
+  }
+  co_return gateway::ok({{"screens", shown}});
 }
 
 /// Checks the body, and returns it with its code and name as the home keeps them.
 Result<nlohmann::json> read_approval(const http::Request& request) {
-  auto read = gateway::json_body(request, {{"code", MemberType::text, true},
-                                           {"name"},
-                                           {"expiresInS", MemberType::number},
-                                           {"household", MemberType::flag},
-                                           {"person"},
-                                           {"folders", MemberType::texts},
-                                           {"everything", MemberType::flag},
-                                           {"samePerson", MemberType::flag}});
-  if (!read) {
-    return read;
-  }
-  auto& body = read.value();
+  HEARTH_TRY_VALUE(body, gateway::json_body(request, {{"code", MemberType::text, true},
+                                                      {"name"},
+                                                      {"expiresInS", MemberType::number},
+                                                      {"household", MemberType::flag},
+                                                      {"person"},
+                                                      {"folders", MemberType::texts},
+                                                      {"everything", MemberType::flag},
+                                                      {"samePerson", MemberType::flag}}));
   const auto code = directory::read_pairing_code(body.value("code", ""));
   if (!code) {
     return Error{ErrorCode::value_invalid,
@@ -117,8 +96,8 @@ Result<nlohmann::json> read_approval(const http::Request& request) {
   const auto name = trimmed_name(body.value("name", ""));
   body["code"] = *code;
   body["name"] = name.empty() ? "TV" : name;
-  const auto named = check_new_name(body.value("name", ""));
-  return named ? read : named.error();
+  HEARTH_TRY(check_new_name(body.value("name", "")));
+  return body;
 }
 
 Result<TvWish> tv_wish_in(const nlohmann::json& body) {
@@ -138,72 +117,58 @@ Result<home::Screen> approve_for_hours(ScreenService& screens, const home::Grant
   return screens.approve(body.value("code", ""), body.value("name", ""), login, length);
 }
 
-void approve(ScreenService& screens, const home::Grant& login, const http::ExchangePtr& exchange) {
-  const auto body = read_approval(exchange->request());
-  if (!body) {
-    exchange->respond(http::problem_of(body.error()));
-  } else if (!body.value().value("household", false)) {
-    const auto screen = approve_for_hours(screens, login, body.value());
-    exchange->respond(screen ? gateway::ok(screen_json(screens, screen.value()))
-                             : http::problem_of(screen.error()));
-  } else if (const auto wish = tv_wish_in(body.value())) {
-    add_household_tv(screens, login, wish.value(), answering_with_tv(screens, exchange));
-  } else {
-    exchange->respond(http::problem_of(wish.error()));
+Task<http::Response> approve(ScreenService& screens, const home::Grant& login,
+                             const http::Request& request) {
+  const auto body = co_await read_approval(request);
+  if (!body.value("household", false)) {
+    const auto screen = co_await approve_for_hours(screens, login, body);
+    co_return gateway::ok(screen_json(screens, screen));
   }
+  const auto wish = co_await tv_wish_in(body);
+  const auto tv = co_await add_household_tv(screens, login, wish);
+  co_return gateway::ok(tv_json(screens, tv));
 }
 
-void end(ScreenService& screens, const home::Grant& login, const std::string& typed,
-         const http::ExchangePtr& exchange) {
-  const Error unknown{ErrorCode::not_found, "no screen has this id: it may have ended"};
+Task<http::Response> end(ScreenService& screens, const home::Grant& login,
+                         const std::string& typed) {
   const auto id = home::ScreenKey::parse(typed).value_or(home::ScreenKey{});
   const auto* screen = screens.policy().find(id);
   if (screen != nullptr && !screen->is_household() && may_see(login, *screen)) {
-    exchange->respond(gateway::ok(screen_json(screens, *screen)));
+    const auto shown = screen_json(screens, *screen);
     screens.end(id);
-  } else if (home::rights_of(login).is_owner()) {
-    remove_household_tv(
-        screens, login, id,
-        [unknown, answer = answering_with_tv(screens, exchange)](const Result<home::Grant>& tv) {
-          answer(!tv && tv.error().code == ErrorCode::not_found ? unknown : tv);
-        });
-  } else if (screen != nullptr && screen->takes_orders_from(login)) {
-    exchange->respond(
-        http::problem_of({ErrorCode::not_allowed, "only the owner removes the household's TV"}));
-  } else {
-    exchange->respond(http::problem_of(unknown));
+    co_return gateway::ok(shown);
   }
+  if (home::rights_of(login).is_owner()) {
+    const auto tv = co_await remove_household_tv(screens, login, id).result();
+    if (tv) {
+      co_return gateway::ok(tv_json(screens, tv.value()));
+    }
+    if (tv.error().code != ErrorCode::not_found) {
+      co_return tv.error();
+    }
+  } else if (screen != nullptr && screen->takes_orders_from(login)) {
+    co_return Error{ErrorCode::not_allowed, "only the owner removes the household's TV"};
+  }
+  co_return Error{ErrorCode::not_found, "no screen has this id: it may have ended"};
 }
 
 template <class Command>
-void answer_viewer(ScreenService& screens, const home::Grant& login, const std::string& typed,
-                   const http::ExchangePtr& exchange) {
-  const auto answer = [person = login.person,
-                       exchange](const Result<std::vector<home::Grant>>& viewers) {
-    if (!viewers) {
-      exchange->respond(http::problem_of(viewers.error()));
-      return;
-    }
-    const bool is_allowed = std::ranges::count(viewers.value(), person, &home::Grant::person) != 0;
-    exchange->respond(gateway::ok({{"allowed", is_allowed}}));
-  };
-  ask_about_viewers(screens, login, Command{home::GrantId::parse(typed).value_or(home::GrantId{})},
-                    answer);
+Task<http::Response> answer_viewer(ScreenService& screens, const home::Grant& login,
+                                   const std::string& typed) {
+  const home::AccessCommand command =
+      Command{home::GrantId::parse(typed).value_or(home::GrantId{})};
+  const auto viewers = co_await ask_about_viewers(screens, login, command);
+  const bool is_allowed = std::ranges::count(viewers, login.person, &home::Grant::person) != 0;
+  co_return gateway::ok({{"allowed", is_allowed}});
 }
 
 Result<ScreenSettings> change(const SettingsPorts& ports, const http::Request& request) {
-  const auto body = gateway::json_body(
-      request, {{"shortAddress", MemberType::flag}, {"phonesUseRenderers", MemberType::flag}});
-  if (!body) {
-    return body.error();
-  }
+  HEARTH_TRY_VALUE(body, gateway::json_body(request, {{"shortAddress", MemberType::flag},
+                                                      {"phonesUseRenderers", MemberType::flag}}));
   const auto old = load_settings(ports.file);
-  const ScreenSettings settings{
-      body.value().value("shortAddress", old.has_short_address),
-      body.value().value("phonesUseRenderers", old.lets_phones_use_renderers)};
-  if (const auto saved = save_settings(ports.file, settings); !saved) {
-    return saved.error();
-  }
+  const ScreenSettings settings{body.value("shortAddress", old.has_short_address),
+                                body.value("phonesUseRenderers", old.lets_phones_use_renderers)};
+  HEARTH_TRY(save_settings(ports.file, settings));
   ports.apply(settings);
   return settings;
 }
@@ -212,23 +177,23 @@ Result<ScreenSettings> change(const SettingsPorts& ports, const http::Request& r
 
 void add_screen_routes(http::Router& router, ScreenService& screens, const home::Grant& login) {
   router.add({"GET", "/api/v1/screens"},
-             [&screens, login](const http::ExchangePtr& exchange, const auto& /*values*/) {
-               list_screens(screens, login, exchange);
+             [&screens, login](const auto& /*exchange*/, const auto& /*values*/) {
+               return list_screens(screens, login);
              });
   router.add({"POST", "/api/v1/screens"},
              [&screens, login](const http::ExchangePtr& exchange, const auto& /*values*/) {
-               approve(screens, login, exchange);
+               return approve(screens, login, exchange->request());
              });
   router.add({"DELETE", "/api/v1/screens/{id}"},
-             [&screens, login](const http::ExchangePtr& exchange, const http::PathValues& values) {
-               end(screens, login, values.at("id"), exchange);
+             [&screens, login](const auto& /*exchange*/, const http::PathValues& values) {
+               return end(screens, login, values.at("id"));
              });
   for (const auto& route : {std::pair("GET", &answer_viewer<home::ListViewers>),
                             {"PUT", &answer_viewer<home::AddViewer>},
                             {"DELETE", &answer_viewer<home::RemoveViewer>}}) {
     router.add({route.first, "/api/v1/screens/{id}/viewer"},
-               [&screens, login, route](const auto& exchange, const http::PathValues& values) {
-                 route.second(screens, login, values.at("id"), exchange);
+               [&screens, login, route](const auto& /*exchange*/, const http::PathValues& values) {
+                 return route.second(screens, login, values.at("id"));
                });
   }
 }

@@ -41,15 +41,16 @@ class ScreenService::Running final : public renderer::ListenerSource,
 
   void ask(const NodeId& home, const home::LibraryQuestion& question,
            media::Reply<home::LibraryAnswer> reply) override {
-    ListenerSource::ask(home, question,
-                        [self = shared_from_this(), reply](const auto& answer) { reply(answer); });
+    ListenerSource::ask(home, question, [self = shared_from_this(), reply](auto answer) {
+      reply(std::move(answer));
+    });
     const auto* change = std::get_if<home::PersonalChange>(&question);
     if (change != nullptr && is_also_for_tv(*change)) {
       auto copy = *change;
       const auto& sender = listener().login.person;
       copy.id = home::sent_change_id(
           copy.id, sender.empty() ? AccountId{} : home::account_of_person(sender));
-      view_of({home, own_login_})->record(home, copy, [](const auto& /*saved*/) {});
+      media::Library(*view_of({home, own_login_}), home).record(copy).detach();
     }
   }
 
@@ -165,13 +166,14 @@ void ScreenService::tick() {
       continue;
     }
     const auto login = screen.login.id;
-    context_.source.manage(context_.home, *running.check,
-                           [this, login](const Result<home::AccessShown>& held) {
-                             if (!held && held.error().code == ErrorCode::login_needed) {
-                               policy_.end_with(login);
-                               follow_policy();
-                             }
-                           });
+    media::Library(context_.source, context_.home)
+        .manage(*running.check)
+        .then([this, login](const Result<home::AccessShown>& held) {
+          if (!held && held.error().code == ErrorCode::login_needed) {
+            policy_.end_with(login);
+            follow_policy();
+          }
+        });
   }
   timer_ = running_.empty() ? nullptr : context_.loop.after(tick_period, [this] { tick(); });
 }

@@ -18,7 +18,7 @@
 #include <algorithm>
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
-#include <variant>
+#include <utility>
 
 namespace hearth::screen {
 
@@ -49,49 +49,27 @@ nlohmann::ordered_json tv_item_json(const home::Item& item, const NodeId& home,
 
 /// `question` is a `BrowseItems` or a `SearchItems`.
 template <class Question>
-void list_for_tv(media::MediaSource& library, const NodeId& home, const Result<Question>& question,
-                 const std::string& pictures_url, const http::ExchangePtr& exchange) {
-  if (!question) {
-    exchange->respond(http::problem_of(question.error()));
-    return;
+Task<http::Response> list_for_tv(media::Library library, Result<Question> read,
+                                 const std::string& pictures_url) {
+  auto question = co_await std::move(read);
+  question.options.with_missing = false;  // What a viewer has imported lies in no folder.
+  const auto page = co_await library.ask(question);
+  nlohmann::ordered_json json{{"id", to_text(question.parent)},
+                              {"items", nlohmann::ordered_json::array()}};
+  for (const auto& item : page.items) {
+    json["items"].push_back(tv_item_json(item, library.home(), pictures_url));
   }
-  const auto answer = [home, pictures_url, exchange,
-                       asked = question.value()](const Result<home::LibraryAnswer>& answered) {
-    if (!answered) {
-      exchange->respond(http::problem_of(answered.error()));
-      return;
-    }
-    const auto& page = std::get<home::ItemsPage>(answered.value());
-    nlohmann::ordered_json json{{"id", to_text(asked.parent)},
-                                {"items", nlohmann::ordered_json::array()}};
-    for (const auto& item : page.items) {
-      json["items"].push_back(tv_item_json(item, home, pictures_url));
-    }
-    if (!page.next.empty()) {
-      json["next"] = page.next;
-    }
-    if (asked.options.counts) {
-      json["total"] = page.total;
-    }
-    exchange->respond(gateway::ok(json));
-  };
-  auto present = question.value();
-  present.options.with_missing = false;  // What a viewer has imported lies in no folder.
-  library.ask(home, present, answer);
+  if (!page.next.empty()) {
+    json["next"] = page.next;
+  }
+  if (question.options.counts) {
+    json["total"] = page.total;
+  }
+  co_return gateway::ok(json);
 }
 
-void list_history_for_tv(media::MediaSource& library, const NodeId& home,
-                         const std::string& pictures_url, const http::ExchangePtr& exchange) {
-  const auto answer = [home, pictures_url, exchange](const Result<home::ItemsPage>& page) {
-    const auto describe = [&](auto& item) { return tv_item_json(item, home, pictures_url); };
-    exchange->respond(page ? gateway::ok(gateway::history_json(page.value(), describe))
-                           : http::problem_of(page.error()));
-  };
-  if (const auto question = gateway::history_question(exchange->request())) {
-    library.browse(home, question.value(), answer);
-  } else {
-    answer(question.error());
-  }
+std::string route_of_tv(const http::Request& request, const std::vector<std::string>& path) {
+  return fmt::format("{} {}{}", request.method, path.at(1), path.size() > 2 ? "/" : "");
 }
 
 Result<home::UndoChange> read_tv_undo(const http::Request& request) {
@@ -101,65 +79,44 @@ Result<home::UndoChange> read_tv_undo(const http::Request& request) {
   return home::UndoChange{item, change};
 }
 
-void undo_for_tv(media::MediaSource& library, const NodeId& home,
-                 const http::ExchangePtr& exchange) {
-  const auto answer = [exchange](const Result<home::ItemsPage>& done) {
-    exchange->respond(done ? gateway::json_response(200, "{}") : http::problem_of(done.error()));
-  };
-  if (const auto undo = read_tv_undo(exchange->request())) {
-    library.record(home, {undo.value()}, answer);
-  } else {
-    answer(undo.error());
-  }
-}
-
-/// `tv.login` is the TV's own grant, or that of a viewer.
-void answer_tv(ScreenService& screens, const home::Screen& tv, const std::vector<std::string>& path,
-               const http::ExchangePtr& exchange) {
-  const auto& context = screens.context();
-  const auto& request = exchange->request();
-  const auto route = fmt::format("{} {}{}", request.method, path.at(1), path.size() > 2 ? "/" : "");
-  const auto id = ItemId::parse(path.back());
-  const auto library =
-      std::make_shared<media::GrantSource>(context.loop, context.source, context.home, tv.login);
+/// `tv.login` is the TV's own grant, or that of a viewer, and `library` is bound to it.
+Task<http::Response> answer_tv(ScreenService& screens, const home::Screen& tv,
+                               media::Library library, const std::vector<std::string>& path,
+                               const http::Request& request) {
+  const auto route = route_of_tv(request, path);
   const auto pictures_url =
       fmt::format("{}{}{}/pictures/", gateway::origin_of(request), screen_path, path.front());
+  const auto describe = [&](const home::Item& item) {
+    return tv_item_json(item, library.home(), pictures_url);
+  };
   if (route == "GET items") {
-    list_for_tv(*library, context.home, gateway::browse_question(request, {}), pictures_url,
-                exchange);
-  } else if (route == "GET search") {
-    list_for_tv(*library, context.home, gateway::search_question(request, {}), pictures_url,
-                exchange);
-  } else if (route == "GET history") {
-    list_history_for_tv(*library, context.home, pictures_url, exchange);
-  } else if (route == "POST undo") {
-    undo_for_tv(*library, context.home, exchange);
-  } else if (route == "GET items/" && id) {
-    library->show(
-        context.home, *id,
-        [home = context.home, pictures_url, exchange](const Result<home::Item>& item) {
-          exchange->respond(item ? gateway::ok(tv_item_json(item.value(), home, pictures_url))
-                                 : http::problem_of(item.error()));
-        });
-  } else if (route == "GET pictures/" && id) {
-    const auto keep_own = [](const http::Request& /*request*/, http::Response& response) {
-      response.fields.set("cross-origin-resource-policy", "same-origin");
-    };
-    gateway::serve_media_request(
-        context.loop, *library, {{}, {context.home, *id, home::StreamPart::art}, "thumbnail.jpg"},
-        std::make_shared<gateway::AmendedExchange>(exchange, library, keep_own));
-  } else if (route == "POST play") {
-    const auto answer = [exchange](const Result<void>& done) {
-      exchange->respond(done ? gateway::json_response(200, "{}") : http::problem_of(done.error()));
-    };
-    if (const auto wish = renderer::read_play_request(request, {context.home, tv.login})) {
-      screens.parts_of(tv.id).player->play(wish.value(), answer);
-    } else {
-      answer(wish.error());
-    }
-  } else {
-    exchange->respond(http::problem(404, "not_found", "There is nothing at this path."));
+    co_return co_await list_for_tv(library, gateway::browse_question(request, {}), pictures_url);
   }
+  if (route == "GET search") {
+    co_return co_await list_for_tv(library, gateway::search_question(request, {}), pictures_url);
+  }
+  if (route == "GET history") {
+    const auto question = co_await gateway::history_question(request);
+    const auto page = co_await library.browse(question);
+    co_return gateway::ok(gateway::history_json(page, describe));
+  }
+  if (const auto id = ItemId::parse(path.back()); route == "GET items/" && id) {
+    const auto item = co_await library.show(*id);
+    co_return gateway::ok(describe(item));
+  }
+  if (route == "POST undo") {
+    const auto undo = co_await read_tv_undo(request);
+    const home::PersonalChange change{undo};
+    co_await library.record(change);
+  } else if (route == "POST play") {
+    const renderer::Listener listener{library.home(), tv.login};
+    const auto wish = co_await renderer::read_play_request(request, listener);
+    const auto play = [&](const auto& done) { screens.parts_of(tv.id).player->play(wish, done); };
+    co_await Task<>::of_reply(play);
+  } else {
+    co_return http::problem(404, "not_found", "There is nothing at this path.");
+  }
+  co_return gateway::json_response(200, "{}");
 }
 
 /// The TV's own person comes last, and has no id.
@@ -177,34 +134,43 @@ nlohmann::ordered_json viewers_json(const home::Grant& tv,
 
 }  // namespace
 
-void handle_tv_library(ScreenService& screens, const home::Screen& tv,
-                       const std::vector<std::string>& path, const http::ExchangePtr& exchange) {
-  const auto query = http::Query::parse(exchange->request().query);
+Task<> handle_tv_library(ScreenService& screens, home::Screen tv, std::vector<std::string> path,
+                         http::ExchangePtr exchange) {
+  const auto& request = exchange->request();
+  const auto query = http::Query::parse(request.query);
   const auto chosen = query ? query->find("viewer").value_or("") : "";
-  const bool lists = exchange->request().method == "GET" && path.at(1) == "viewers";
-  if (chosen.empty() && !lists) {
-    answer_tv(screens, tv, path, exchange);
-    return;
-  }
-  const auto answer = [&screens, tv, path, exchange, chosen,
-                       lists](const Result<std::vector<home::Grant>>& viewers) {
-    if (!viewers || lists) {
-      exchange->respond(viewers ? gateway::ok(viewers_json(tv.login, viewers.value()))
-                                : http::problem_of(viewers.error()));
-      return;
+  const bool lists = request.method == "GET" && path.at(1) == "viewers";
+  if (lists || !chosen.empty()) {
+    const home::AccessCommand command = home::ListViewers{tv.id};
+    const auto viewers = co_await ask_about_viewers(screens, home::local_token(), command);
+    if (lists) {
+      exchange->respond(gateway::ok(viewers_json(tv.login, viewers)));
+      co_return {};
     }
-    const auto viewer = std::ranges::find(viewers.value(), chosen,
+    const auto viewer = std::ranges::find(viewers, chosen,
                                           [](const home::Grant& each) { return to_text(each.id); });
-    if (viewer == viewers.value().end() || screens.policy().find(tv.id) == nullptr) {
-      exchange->respond(
-          http::problem_of({ErrorCode::not_allowed, "this person does not watch on this TV"}));
-      return;
+    if (viewer == viewers.end() || screens.policy().find(tv.id) == nullptr) {
+      co_return Error{ErrorCode::not_allowed, "this person does not watch on this TV"};
     }
-    auto watched = tv;
-    watched.login = *viewer;
-    answer_tv(screens, watched, path, exchange);
-  };
-  ask_about_viewers(screens, home::local_token(), home::ListViewers{tv.id}, answer);
+    tv.login = *viewer;
+  }
+  const auto& context = screens.context();
+  const auto source =
+      std::make_shared<media::GrantSource>(context.loop, context.source, context.home, tv.login);
+  if (const auto id = ItemId::parse(path.back());
+      id && route_of_tv(request, path) == "GET pictures/") {
+    const auto keep_own = [](const http::Request& /*request*/, http::Response& response) {
+      response.fields.set("cross-origin-resource-policy", "same-origin");
+    };
+    gateway::serve_media_request(
+        context.loop, *source, {{}, {context.home, *id, home::StreamPart::art}, "thumbnail.jpg"},
+        std::make_shared<gateway::AmendedExchange>(exchange, source, keep_own));
+    co_return {};
+  }
+  const media::Library library(*source, context.home);
+  auto response = co_await answer_tv(screens, tv, library, path, request);
+  exchange->respond(std::move(response));
+  co_return {};
 }
 
 }  // namespace hearth::screen

@@ -11,7 +11,7 @@
 namespace hearth::screen {
 
 /// `path` is what follows /tv/, and begins with the secret by which `tv` was admitted.
-void handle_tv_library(ScreenService& screens, const home::Screen& tv,
-                       const std::vector<std::string>& path, const http::ExchangePtr& exchange);
+Task<> handle_tv_library(ScreenService& screens, home::Screen tv, std::vector<std::string> path,
+                         http::ExchangePtr exchange);
 
 }  // namespace hearth::screen
