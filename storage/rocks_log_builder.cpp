@@ -38,8 +38,8 @@ Result<void> LogBuilder::put(std::string_view key, BytesView value) {
     return Error{ErrorCode::log_corrupt, "a key belongs to no stream"};
   }
   const auto stored = view_of(slice(value));
-  const auto checked = open_value(key, stored);
-  return checked ? state_->write(key, stored) : checked.error();
+  HEARTH_TRY(open_value(key, stored));
+  return state_->write(key, stored);
 }
 
 Result<void> LogBuilder::finish(BatchNumber last) {

@@ -59,9 +59,7 @@ class AccessMachine::Impl {
     }
     auto grants = std::visit([&](const auto& command) { return decide(command, step); },
                              step.question.command);
-    if (!grants) {
-      return grants.error();
-    }
+    HEARTH_TRY(grants);
     prepare_for_answer(grants.value(), step.question, step.context);
     AccessShown shown{std::move(grants.value()), public_url_};
     if (const auto* listing = step.question.as<ListGrants>();
@@ -238,8 +236,8 @@ class AccessMachine::Impl {
 
   Result<Grants> decide(const CreateAppPassword& command, const AccessStep& step) {
     auto grant = draft(GrantKind::app_password, step.caller, step);
-    const auto named = give_name(command.name, grant);
-    return named ? create(grant, command.holder, step) : named.error();
+    HEARTH_TRY(give_name(command.name, grant));
+    return create(grant, command.holder, step);
   }
 
   Result<Grants> decide(const ApproveCode& command, const AccessStep& step) {
@@ -304,17 +302,15 @@ class AccessMachine::Impl {
 
   /// Only validates the name and finds the person. The library erases their playlists and history.
   Result<Grants> decide(const ErasePerson& command, const AccessStep& /*step*/) const {
-    if (const auto named = check_new_name(command.name); !named) {
-      return named.error();
-    }
+    HEARTH_TRY(check_new_name(command.name));
     const auto* known = find_person(command.name);
     return known == nullptr ? Grants() : Grants{*known};
   }
 
   Result<Grants> decide(const AddTv& command, const AccessStep& step) {
     auto tv = draft(GrantKind::screen, step.caller, step);
-    const auto made = make_screen(command, list(GrantKind::screen, step), tv);
-    return made ? create(tv, command.holder, step) : made.error();
+    HEARTH_TRY(make_screen(command, list(GrantKind::screen, step), tv));
+    return create(tv, command.holder, step);
   }
 
   Result<Grants> decide(const ListViewers& command, const AccessStep& step) const {
@@ -353,12 +349,8 @@ class AccessMachine::Impl {
   }
 
   Result<Grants> decide(const RedeemInvitation& command, const AccessStep& step) {
-    const auto invitation =
-        proven(VerifyToken{GrantKind::invitation, command.invitation, command.secret}, step);
-    if (!invitation) {
-      return invitation.error();
-    }
-    const auto& from = invitation.value();
+    HEARTH_TRY_VALUE(
+        from, proven(VerifyToken{GrantKind::invitation, command.invitation, command.secret}, step));
     auto login = draft(GrantKind::login, {from.account, from.device, from.id}, step);
     const auto named = give_name(command.name, login);
     const auto replaced = replaced_by(from, log_.of(from.account, GrantKind::login));
@@ -369,9 +361,7 @@ class AccessMachine::Impl {
     requests_.expire(step.context.now);
     auto grant = draft(GrantKind::request, {}, step);
     grant.expires_at_ms = grant.created_at_ms + invitation_lifetime.count();
-    if (const auto named = give_name(command.name, grant); !named) {
-      return named.error();
-    }
+    HEARTH_TRY(give_name(command.name, grant));
     if (requests_.with_code(command.code) != nullptr) {
       return Error{ErrorCode::in_use, "the random code is taken: try again"};
     }

@@ -23,22 +23,14 @@ std::string revoked_login_key(const GrantId& login) {
 
 Result<void> GrantLog::recover(const storage::LogReader& log) {
   const auto take = [this](storage::Sequence number, BytesView bytes) -> Result<void> {
-    const auto change = decode<AccessChanged>(bytes);
-    if (!change) {
-      return change.error();
-    }
-    apply(change.value());
+    HEARTH_TRY_VALUE(change, decode<AccessChanged>(bytes));
+    apply(change);
     sequence_ = number;
     return {};
   };
-  const auto snapshot = log.snapshot(stream_);
-  if (!snapshot) {
-    return snapshot.error();
-  }
-  if (const auto& stored = snapshot.value()) {
-    if (auto taken = take(stored->sequence, stored->state); !taken) {
-      return taken;
-    }
+  HEARTH_TRY_VALUE(stored, log.snapshot(stream_));
+  if (stored) {
+    HEARTH_TRY(take(stored->sequence, stored->state));
     snapshot_at_ = sequence_;
   }
   const auto take_row = [this](std::string_view key, BytesView value) -> Result<void> {

@@ -301,10 +301,7 @@ bool changes_persons(const AccessQuestion& question) {
 }
 
 Result<Grant> amended(Grant link, const AmendLink& command) {
-  if (const auto named = command.name.empty() ? Result<void>() : give_name(command.name, link);
-      !named) {
-    return named.error();
-  }
+  HEARTH_TRY(command.name.empty() ? Result<void>() : give_name(command.name, link));
   link.expires_at_ms = expiry_of(link, command.lifetime_s);
   return link;
 }

@@ -57,10 +57,7 @@ Result<Grant> ScreenPolicy::waiting_with(const std::string& code, const Grant& l
 Result<Screen> ScreenPolicy::approve(const std::string& code, Screen wanted, Instant now,
                                      const std::vector<ScreenKey>& replaced) {
   const auto& login = wanted.login;
-  const auto waiting = waiting_with(code, login, now);
-  if (!waiting) {
-    return waiting.error();
-  }
+  HEARTH_TRY_VALUE(waiting, waiting_with(code, login, now));
   for (const auto& id : replaced) {
     end(id);
   }
@@ -70,8 +67,8 @@ Result<Screen> ScreenPolicy::approve(const std::string& code, Screen wanted, Ins
     return Error{ErrorCode::limit_reached,
                  "a login has at most 4 screens, and a home 64: end one first"};
   }
-  wanted.id = wanted.key = waiting.value().id;
-  wanted.in_lan = waiting.value().is_lan_only;
+  wanted.id = wanted.key = waiting.id;
+  wanted.in_lan = waiting.is_lan_only;
   waiting_.remove(wanted.id);
   return screens_[wanted.id] = wanted;
 }

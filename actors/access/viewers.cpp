@@ -45,9 +45,7 @@ Result<std::vector<Grant>> add_viewer(const GrantId& tv, const AccessCaller& cal
 Result<std::vector<Grant>> remove_viewer(const GrantId& tv, const AccessCaller& caller,
                                          GrantLog& log, AccessMachine::Appends& appends) {
   auto viewers = list_viewers(tv, caller, log);
-  if (!viewers) {
-    return viewers;
-  }
+  HEARTH_TRY(viewers);
   auto& all = viewers.value();
   if (const auto own = std::ranges::find(all, caller.person, &Grant::person); own != all.end()) {
     appends.push_back(log.record({{}, {own->id}}));

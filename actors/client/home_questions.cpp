@@ -19,12 +19,9 @@ Result<Answer> read_addresses(const Envelope& envelope, const HomeSession* sessi
   if (session == nullptr) {
     return Error{ErrorCode::home_unknown, "no such home in this account"};
   }
-  auto shown = unpack<home::AddressesShown>(envelope);
-  if (!shown) {
-    return shown.error();
-  }
-  return Answer{HomeAddresses{std::move(shown.value()), session->direct_key(), round_trip,
-                              session->is_in_lan()}};
+  HEARTH_TRY_VALUE(shown, unpack<home::AddressesShown>(envelope));
+  return Answer{
+      HomeAddresses{std::move(shown), session->direct_key(), round_trip, session->is_in_lan()}};
 }
 
 }  // namespace

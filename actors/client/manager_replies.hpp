@@ -9,8 +9,8 @@ namespace hearth::client {
 
 template <class Message>
 Result<AccountReply> reply_in(const Envelope& envelope) {
-  auto message = unpack<Message>(envelope);
-  return message ? Result<AccountReply>(std::move(message.value())) : message.error();
+  HEARTH_TRY_VALUE(message, unpack<Message>(envelope));
+  return AccountReply(std::move(message));
 }
 
 /// AnswerReader is a visitor that decodes a directory's `answer` as the request's reply type.

@@ -105,20 +105,13 @@ Result<AvatarStoreRequest> AvatarMachine::put(const NodeId& device, PutAvatar re
 Result<AvatarStoreRequest> AvatarMachine::fetch(const NodeId& device, const FetchAvatar& request,
                                                 Instant now) {
   RecentView view(config_, known_, now);
-  const auto own = view.account_of(device);
-  if (!own) {
-    return own.error();
-  }
-  AvatarKey key{own.value()->state().account, request.id};
+  HEARTH_TRY_VALUE(own, view.account_of(device));
+  AvatarKey key{own->state().account, request.id};
   if (!request.account.is_zero() && request.account != key.account) {
-    const auto other = view.account(request.account);
-    if (!other) {
-      return other.error();
-    }
+    HEARTH_TRY_VALUE(other, view.account(request.account));
     const auto time = clock_.now();
-    const bool is_visible = other.value() && other.value()->require_open() &&
-                            (shares_with(*own.value(), *other.value(), time) ||
-                             shares_with(*other.value(), *own.value(), time)) &&
+    const bool is_visible = other && other->require_open() &&
+                            (shares_with(*own, *other, time) || shares_with(*other, *own, time)) &&
                             view.require_unsuspended(request.account);
     if (!is_visible) {
       return no_avatar();

@@ -37,9 +37,7 @@ Result<Envelope> EdgeRequests::answer(const Delivered& request, const seal::Node
                 edge::EdgeDescribed{service, policy, !agreement_.hears_majority()});
   }
   if (header.kind == edge::IntroduceEdge::kind) {
-    if (const auto introduced = edges_.introduce(request, nodes, now); !introduced) {
-      return introduced.error();
-    }
+    HEARTH_TRY(edges_.introduce(request, nodes, now));
   }
   if (header.kind != edge::LocateHome::kind) {
     return edges_.answer(request.from, header, now);
@@ -47,12 +45,9 @@ Result<Envelope> EdgeRequests::answer(const Delivered& request, const seal::Node
   if (!edges_.has(request.from, request.session)) {
     return Error{ErrorCode::not_allowed, "only an edge locates homes by their label"};
   }
-  const auto wanted = unpack<edge::LocateHome>(request.envelope);
-  if (!wanted) {
-    return wanted.error();
-  }
-  auto home = presence.home_with(wanted.value().label);
-  if (const auto& name = wanted.value().name; !name.empty()) {
+  HEARTH_TRY_VALUE(wanted, unpack<edge::LocateHome>(request.envelope));
+  auto home = presence.home_with(wanted.label);
+  if (const auto& name = wanted.name; !name.empty()) {
     const auto homes = homes_named(name);
     const auto found = std::ranges::find_if(homes, [&](const NodeId& each) {
       return presence.takes_name(each) || taking_names_.contains(each);

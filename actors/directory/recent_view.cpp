@@ -23,8 +23,8 @@ Result<const GroupPort*> RecentView::replica(GroupId group) const {
 }
 
 Result<RecentView::Account> RecentView::account(const AccountId& id) {
-  const auto port = replica(group_of(id.view()));
-  return port ? cache_.account({*port.value()->rows, port.value()->applied()}, id) : port.error();
+  HEARTH_TRY_VALUE(port, replica(group_of(id.view())));
+  return cache_.account({*port->rows, port->applied()}, id);
 }
 
 Result<RecentView::Account> RecentView::account_of(const NodeId& device) {
@@ -83,19 +83,13 @@ Result<SuspendedListed> RecentView::suspended(const AccountId& after) {
   const auto id_of = [](const auto& member) { return member.id; };
   SuspendedListed page;
   for (auto at = config_.groups.lower_bound(first); at != config_.groups.end(); ++at) {
-    auto ids = suspended_in(at->first);
-    if (!ids) {
-      return ids.error();
-    }
-    std::erase_if(ids.value(), [&](const auto& id) { return at->first == first && id <= after; });
-    for (const auto& id : ids.value()) {
-      const auto found = account(id);
-      if (!found) {
-        return found.error();
-      }
+    HEARTH_TRY_VALUE(ids, suspended_in(at->first));
+    std::erase_if(ids, [&](const auto& id) { return at->first == first && id <= after; });
+    for (const auto& id : ids) {
+      HEARTH_TRY_VALUE(found, account(id));
       page.accounts.push_back(id);
-      if (found.value()) {
-        const auto& members = found.value()->members();
+      if (found) {
+        const auto& members = found->members();
         std::transform(members.begin(), members.end(), std::back_inserter(page.devices), id_of);
       }
       if (page.accounts.size() + page.devices.size() >= full) {

@@ -80,11 +80,8 @@ Result<void> ServiceAgreement::take(const Delivered& message) {
   if (message.role != Role::directory) {
     return Error{ErrorCode::not_allowed, "only directories compare the service's settings"};
   }
-  auto said = unpack<CompareService>(message.envelope);
-  if (!said) {
-    return said.error();
-  }
-  const auto& theirs = said.value().record;
+  HEARTH_TRY_VALUE(said, unpack<CompareService>(message.envelope));
+  const auto& theirs = said.record;
   if (!theirs.edges.domain.empty() &&
       (!edge::is_domain(theirs.edges.domain) || theirs.edges.port == 0)) {
     return Error{ErrorCode::message_malformed, "the domain is no DNS name with a port"};
@@ -96,7 +93,7 @@ Result<void> ServiceAgreement::take(const Delivered& message) {
     record_ = theirs;
   }
   if (const auto peer = peers_.find(message.from); peer != peers_.end()) {
-    peer->second.said = std::move(said.value());
+    peer->second.said = std::move(said);
     has_news_ = true;
   }
   return {};

@@ -51,14 +51,11 @@ Error spool_damaged() {
 
 Result<std::optional<SpooledEvent>> read_spooled(const storage::LogReader& log,
                                                  std::uint64_t number) {
-  const auto row = log.row(SpoolMachine::stream, row_key_of(number));
+  HEARTH_TRY_VALUE(row, log.row(SpoolMachine::stream, row_key_of(number)));
   if (!row) {
-    return row.error();
-  }
-  if (!row.value()) {
     return std::optional<SpooledEvent>();
   }
-  const auto& bytes = *row.value();
+  const auto& bytes = *row;
   if (bytes.size() < row_head_bytes || bytes.size() - row_head_bytes < bytes[row_head_bytes - 1]) {
     return spool_damaged();
   }
@@ -77,14 +74,11 @@ SpoolMachine::SpoolMachine(Source source, const WallClock& clock, SpoolLimits li
 
 Result<void> SpoolMachine::recover(const storage::LogReader& log) {
   log_ = &log;
-  const auto row = log.row(stream, state_key);
+  HEARTH_TRY_VALUE(row, log.row(stream, state_key));
   if (!row) {
-    return row.error();
-  }
-  if (!row.value()) {
     return {};
   }
-  const auto& bytes = *row.value();
+  const auto& bytes = *row;
   if (!bytes.empty() && bytes.front() > spool_format) {
     return Error{ErrorCode::format_newer, "a newer Hearth has written the event dump's spool"};
   }
@@ -269,11 +263,8 @@ Result<std::optional<PutObject>> SpoolMachine::gather() {
 }
 
 Result<void> SpoolMachine::find_oldest() {
-  const auto read = read_spooled(*log_, status_.head);
-  if (!read) {
-    return read.error();
-  }
-  status_.oldest = read.value() ? read.value()->at : clock_.now();
+  HEARTH_TRY_VALUE(read, read_spooled(*log_, status_.head));
+  status_.oldest = read ? read->at : clock_.now();
   return {};
 }
 

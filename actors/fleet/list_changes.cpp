@@ -64,9 +64,7 @@ Result<seal::NodeList> with_member(seal::NodeList list, const seal::NodeList& ro
     return Error{ErrorCode::limit_reached, "the node list is full"};
   }
   list.nodes.push_back(member);
-  if (const auto checked = seal::check_node_list(list); !checked) {
-    return checked.error();
-  }
+  HEARTH_TRY(seal::check_node_list(list));
   return list;
 }
 

@@ -146,12 +146,9 @@ void HomeMachine::take(const Delivered& input, Instant now, HomeEffects& effects
 Result<Envelope> HomeMachine::answer(const Asker& asker, const Envelope& request,
                                      const Result<LibraryQuestion>& question, Instant now,
                                      HomeEffects& effects) {
-  const auto header = header_of(request);
-  if (!header) {
-    return header.error();
-  }
+  HEARTH_TRY_VALUE(header, header_of(request));
   if (asker.role == Role::super_peer) {
-    return answer_super_peer(asker, header.value(), request, now, effects);
+    return answer_super_peer(asker, header, request, now, effects);
   }
   if (outdated_.contains(asker.node)) {
     return Error{ErrorCode::version_unsupported, "the device must be upgraded"};
@@ -159,12 +156,12 @@ Result<Envelope> HomeMachine::answer(const Asker& asker, const Envelope& request
   if (!sessions_.has(asker.node)) {
     return Error{ErrorCode::not_allowed, "device is not trusted by this home"};
   }
-  parking_.asked(asker.node, header.value().kind);
-  if (header.value().kind != HandEvents::kind) {
-    return answer_client(asker, header.value(), question, now, effects);
+  parking_.asked(asker.node, header.kind);
+  if (header.kind != HandEvents::kind) {
+    return answer_client(asker, header, question, now, effects);
   }
   return trust_.find(asker.node) == nullptr ? Error{ErrorCode::not_allowed, "not for guests"}
-                                            : on_handed(header.value(), request, now, effects);
+                                            : on_handed(header, request, now, effects);
 }
 
 Result<Envelope> HomeMachine::answer_super_peer(const Asker& asker, const Header& header,
@@ -229,42 +226,33 @@ Result<Envelope> HomeMachine::new_ticket(const Asker& asker, const Header& heade
 Result<Envelope> HomeMachine::on_tunnel(const Asker& asker, const Header& header,
                                         const Envelope& request, Instant now,
                                         HomeEffects& effects) {
-  const auto offer = unpack<relay::OfferTunnel>(request);
-  if (!offer) {
-    return offer.error();
-  }
-  if (!may_come_in(offer.value().client, now)) {
+  HEARTH_TRY_VALUE(offer, unpack<relay::OfferTunnel>(request));
+  if (!may_come_in(offer.client, now)) {
     // The device may have been enrolled a moment ago, so refetch the account's history soon.
     directories_.ask_at(Question::chain, {});
     guests_.hasten();
     wake_within(tick_busy, now, effects);
     return Error{ErrorCode::not_allowed, "device is not trusted by this home"};
   }
-  parking_.offered(offer.value().client, asker.node);
-  effects.link.emplace_back(AttachTunnel{
-      asker.node, asker.session, offer.value().tunnel, offer.value().client, {}, false});
+  parking_.offered(offer.client, asker.node);
+  effects.link.emplace_back(
+      AttachTunnel{asker.node, asker.session, offer.tunnel, offer.client, {}, false});
   return pack(answer_header(header), Accepted{});
 }
 
 Result<Envelope> HomeMachine::on_dial(const Asker& asker, const Header& header,
                                       const Envelope& request, Instant now, HomeEffects& effects) {
-  const auto order = unpack<relay::OrderDial>(request);
-  if (!order) {
-    return order.error();
-  }
+  HEARTH_TRY_VALUE(order, unpack<relay::OrderDial>(request));
   const auto* listed = config_.nodes.find(asker.node);
   const auto super_peer = attachments_.connected().find(asker.node);
   if (listed == nullptr || super_peer == attachments_.connected().end()) {
     return Error{ErrorCode::not_allowed, "dial order of a super-peer that is not ours"};
   }
-  auto stream = admit(order.value().client, order.value().sealed_request, now);
-  if (!stream) {
-    return stream.error();
-  }
-  stream.value().data = listed->data;
-  stream.value().data_key = seal::data_key(super_peer->second.exported);
-  stream.value().pair = order.value().pair;
-  effects.commands.emplace_back(std::move(stream.value()));
+  HEARTH_TRY_VALUE(stream, admit(order.client, order.sealed_request, now));
+  stream.data = listed->data;
+  stream.data_key = seal::data_key(super_peer->second.exported);
+  stream.pair = order.pair;
+  effects.commands.emplace_back(std::move(stream));
   return pack(answer_header(header), Accepted{});
 }
 
@@ -301,8 +289,8 @@ void HomeMachine::on_direct(const OpenDirect& input, Instant now, HomeEffects& e
 /// A home that has not received the service's time, such as a standalone one, uses its own clock.
 AccessContext HomeMachine::access_context(Instant now) const {
   const auto find_item = [this](const ItemId& id) -> Result<Item> {
-    const auto page = library_->linked(id).answer(ShowItem{id});
-    return page ? Result<Item>(page.value().items.front()) : page.error();
+    HEARTH_TRY_VALUE(page, library_->linked(id).answer(ShowItem{id}));
+    return page.items.front();
   };
   return {
       now,
@@ -339,15 +327,12 @@ Result<AccessCaller> HomeMachine::caller_with(const GrantId& grant, Instant now)
   if (grant.is_zero()) {
     return AccessCaller::of(local_token());
   }
-  const auto held = access_.holding(grant, access_context(now));
-  if (!held) {
-    return held.error();
-  }
-  if (const auto kind = held.value().kind;
+  HEARTH_TRY_VALUE(held, access_.holding(grant, access_context(now)));
+  if (const auto kind = held.kind;
       kind != GrantKind::login && kind != GrantKind::app_password && kind != GrantKind::screen) {
     return Error{ErrorCode::not_allowed, "only a login, app password or TV acts for an account"};
   }
-  return AccessCaller::of(held.value());
+  return AccessCaller::of(held);
 }
 
 /// Handles a request from a program at the home. A home that has stopped polling for revocations

@@ -19,11 +19,8 @@ storage::Append store_id_salt(const ItemId& salt) {
 }
 
 Result<std::string> read_id_salt(const storage::LogReader& log) {
-  const auto row = log.row(HomeMachine::trust_stream, id_salt_key);
-  if (!row) {
-    return row.error();
-  }
-  const auto bytes = row.value().value_or(Bytes());
+  HEARTH_TRY_VALUE(row, log.row(HomeMachine::trust_stream, id_salt_key));
+  const auto bytes = row.value_or(Bytes());
   return std::string(bytes.begin(), bytes.end());
 }
 

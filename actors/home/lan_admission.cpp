@@ -20,11 +20,8 @@ storage::Append grace_used_row(std::optional<Bytes> value) {
 }  // namespace
 
 Result<void> LanAdmission::recover(const storage::LogReader& log) {
-  const auto row = log.row(HomeMachine::trust_stream, grace_used_key);
-  if (!row) {
-    return row.error();
-  }
-  if (const auto& value = row.value()) {
+  HEARTH_TRY_VALUE(value, log.row(HomeMachine::trust_stream, grace_used_key));
+  if (value) {
     if (value->size() != sizeof(std::uint32_t)) {
       return Error{ErrorCode::log_corrupt, "the record of the offline grace has another length"};
     }

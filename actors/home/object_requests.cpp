@@ -9,11 +9,8 @@
 namespace hearth::home {
 
 Result<StreamRequest> ObjectRequests::admit(const Delivered& input) const {
-  auto fetch = unpack<FetchObject>(input.envelope);
-  if (!fetch) {
-    return fetch.error();
-  }
-  auto& request = fetch.value().request;
+  HEARTH_TRY_VALUE(fetch, unpack<FetchObject>(input.envelope));
+  auto& request = fetch.request;
   if (!is_for_session(request)) {
     return Error{ErrorCode::not_allowed, "media and ranges need a stream"};
   }

@@ -25,11 +25,8 @@ std::string unconfirmed_key(const AccountId& account) {
 }  // namespace
 
 Result<void> UnconfirmedAccounts::recover(const storage::LogReader& log) {
-  const auto restored = log.row(HomeMachine::trust_stream, restored_key);
-  if (!restored) {
-    return restored.error();
-  }
-  is_restored_ = restored.value().has_value();
+  HEARTH_TRY_VALUE(restored, log.row(HomeMachine::trust_stream, restored_key));
+  is_restored_ = restored.has_value();
   const auto take = [this](std::string_view key, BytesView /*value*/) -> Result<void> {
     const auto account = AccountId::parse(key.substr(unconfirmed_prefix.size()));
     if (!account) {

@@ -97,9 +97,7 @@ RootCensus NodeListGossip::census() const {
 Result<seal::NodeList> NodeListGossip::adopt(BytesView signed_list) {
   auto bytes = seal::with_root_changes(signed_list, signed_list_.get());
   auto list = seal::verify_node_list(bytes, roots_, WallTime{});
-  if (!list) {
-    return list;
-  }
+  HEARTH_TRY(list);
   if (!seal::outranks(bytes, list.value().version(), signed_list_.get(), rank_.second)) {
     return Error{ErrorCode::value_invalid, "node list " + std::to_string(list.value().serial) +
                                                " is not newer than " +

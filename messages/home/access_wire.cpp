@@ -212,11 +212,8 @@ ManageAccess to_wire(const AccessQuestion& question) {
 }
 
 Result<AccessQuestion> from_wire(const ManageAccess& wire) {
-  auto command = wire_command(wire);
-  if (!command) {
-    return command.error();
-  }
-  AccessQuestion question{.command = std::move(command.value()), .nonce = wire.nonce};
+  HEARTH_TRY_VALUE(command, wire_command(wire));
+  AccessQuestion question{.command = std::move(command), .nonce = wire.nonce};
   if (question.is<CreateLink>()) {
     question.app = wire.grant;
   }

@@ -13,13 +13,13 @@ namespace {
 
 template <class Message>
 Result<LibraryQuestion> unpack_as(const Envelope& envelope) {
-  auto message = unpack<Message>(envelope);
-  return message ? Result<LibraryQuestion>(std::move(message.value())) : message.error();
+  HEARTH_TRY_VALUE(message, unpack<Message>(envelope));
+  return LibraryQuestion(std::move(message));
 }
 
 Result<LibraryQuestion> unpack_personal(const Envelope& envelope) {
-  const auto wire = unpack<ChangePersonal>(envelope);
-  return wire ? Result<LibraryQuestion>(from_wire(wire.value())) : wire.error();
+  HEARTH_TRY_VALUE(wire, unpack<ChangePersonal>(envelope));
+  return LibraryQuestion(from_wire(wire));
 }
 
 Result<LibraryQuestion> unpack_access(const Envelope& envelope) {

@@ -186,12 +186,9 @@ Result<MediaOpener::Frame> MediaOpener::take(BytesView& bytes, BytesView associa
 Result<MediaOpener::Frame> MediaOpener::open(BytesView frame, BytesView associated_data,
                                              Bytes& plain) {
   if (secretstream_) {
-    const auto opened = secretstream_->open(frame, associated_data);
-    if (!opened) {
-      return opened.error();
-    }
-    plain.insert(plain.end(), opened.value().plain.begin(), opened.value().plain.end());
-    return opened.value().final ? Frame::final : Frame::message;
+    HEARTH_TRY_VALUE(opened, secretstream_->open(frame, associated_data));
+    plain.insert(plain.end(), opened.plain.begin(), opened.plain.end());
+    return opened.final ? Frame::final : Frame::message;
   }
   if (!gcm_->open(plain, frame, {length_, associated_data})) {
     return false_frame();

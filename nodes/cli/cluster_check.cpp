@@ -114,10 +114,7 @@ void add_site_warnings(ClusterCheck& found, const std::filesystem::path& folder)
 }  // namespace
 
 Result<ClusterCheck> ClusterCheck::ask_directory(const ClusterClient& client) {
-  const auto told = client.problems();
-  if (!told) {
-    return told.error();
-  }
+  HEARTH_TRY_VALUE(told, client.problems());
   ClusterCheck found;
   if (const auto last = newest_local_export(client);
       last || !does_another_directory_export(client)) {
@@ -126,7 +123,7 @@ Result<ClusterCheck> ClusterCheck::ask_directory(const ClusterClient& client) {
   if (const auto advice = conntrack_advice()) {
     found.warnings.push_back(*advice);
   }
-  for (const auto& each : told.value()) {
+  for (const auto& each : told) {
     if (each.text.starts_with(OperatorSocket::warning_prefix)) {
       found.warnings.push_back(each.text.substr(OperatorSocket::warning_prefix.size()));
     } else {

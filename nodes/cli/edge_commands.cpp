@@ -35,11 +35,8 @@ Result<std::filesystem::path> issuer_folder(const PermitFlags& flags) {
   if (!flags.data.empty()) {
     return role_folder(flags.data, "directory");
   }
-  const auto nodes = find_local_nodes({});
-  if (!nodes) {
-    return nodes.error();
-  }
-  for (const auto& node : nodes.value()) {
+  HEARTH_TRY_VALUE(nodes, find_local_nodes({}));
+  for (const auto& node : nodes) {
     if (is_server_role(node.role)) {
       return node.data;
     }

@@ -15,11 +15,8 @@ Result<LibraryAccess> open_library(const ConnectionOptions& options, account::Pl
   if (!options.data.empty()) {
     const auto role = role_of_folder(options.data);
     if (role ? role.value() == "home" : options.needs_running) {
-      auto home = find_connection(options, environment);
-      if (!home) {
-        return home.error();
-      }
-      return LibraryAccess{std::move(home.value()), nullptr};
+      HEARTH_TRY_VALUE(home, find_connection(options, environment));
+      return LibraryAccess{std::move(home), nullptr};
     }
     places.data = options.data;
   }
@@ -47,9 +44,7 @@ Result<LibraryAccess> open_library(const ConnectionOptions& options, account::Pl
        kind_of(started.error().code) == ErrorKind::transient)) {
     return LibraryAccess{std::move(*local_home), nullptr};
   }
-  if (!started) {
-    return started.error();
-  }
+  HEARTH_TRY(started);
   Connection connection{started.value()->url(), started.value()->token()};
   return LibraryAccess{std::move(connection), std::move(started.value())};
 }

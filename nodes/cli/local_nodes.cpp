@@ -126,8 +126,8 @@ Result<std::vector<LocalNode>> find_local_nodes(const fs::path& data) {
   if (data.empty()) {
     return nodes_of_machine();
   }
-  const auto absolute = absolute_path(data);
-  return absolute ? nodes_in_folder(absolute.value()) : absolute.error();
+  HEARTH_TRY_VALUE(absolute, absolute_path(data));
+  return nodes_in_folder(absolute);
 }
 
 Result<FetchedCluster> newest_list_of(const LocalNode& node) {
@@ -156,8 +156,8 @@ Result<FetchedCluster> newest_list_at(const std::string& place, const std::strin
 }
 
 Result<fs::path> configured_folder(const std::string& role) {
-  const auto settings = load_role_settings(role, sources_of(role));
-  return settings ? absolute_path(settings.value().text("node.data")) : settings.error();
+  HEARTH_TRY_VALUE(settings, load_role_settings(role, sources_of(role)));
+  return absolute_path(settings.text("node.data"));
 }
 
 }  // namespace hearth::cli

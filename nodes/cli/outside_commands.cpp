@@ -99,9 +99,7 @@ LanLines scrobble_lines(const Json& status) {
 
 Result<Json> send_secret(const ApiClient& api, const std::string& path, const char* name,
                          const Result<std::string>& secret, Json body) {
-  if (!secret) {
-    return secret.error();
-  }
+  HEARTH_TRY(secret);
   body[name] = secret.value().substr(0, secret.value().find_last_not_of("\r\n") + 1);
   return api.send("PUT", path, body);
 }
@@ -115,14 +113,9 @@ Result<Json> turn_tmdb_on(const ApiClient& api, const OutsideFlags& flags) {
 
 Result<Json> ask_match(const ApiClient& api, const OutsideFlags& flags, const char* method,
                        const std::string& tail, const Json& body) {
-  const auto found = locate_item(api, "", flags.what);
-  if (!found) {
-    return found.error();
-  }
-  return api.send(
-      method,
-      fmt::format("/homes/{}/items/{}/match{}", found.value().home, found.value().item, tail),
-      body);
+  HEARTH_TRY_VALUE(found, locate_item(api, "", flags.what));
+  return api.send(method, fmt::format("/homes/{}/items/{}/match{}", found.home, found.item, tail),
+                  body);
 }
 
 std::string scrobble_path(const OutsideFlags& flags) {

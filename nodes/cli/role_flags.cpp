@@ -65,8 +65,8 @@ Result<Settings> settings_of(const std::string& role, const RoleFlags& flags) {
 }
 
 Result<std::filesystem::path> data_folder_of(const std::string& role, const RoleFlags& flags) {
-  const auto settings = load_settings(schema_of(role), sources_with(role, flags));
-  return settings ? absolute_path(settings.value().text("node.data")) : settings.error();
+  HEARTH_TRY_VALUE(settings, load_settings(schema_of(role), sources_with(role, flags)));
+  return absolute_path(settings.text("node.data"));
 }
 
 std::vector<std::string> service_flags(RoleFlags flags, const Settings& settings) {

@@ -38,20 +38,12 @@ struct JoiningNode {
 Result<JoiningNode> joining_node(const std::string& role, const Settings& settings) {
   using directory::DeviceKind;
   if (role == "home") {
-    const auto home = home_options(settings);
-    if (!home) {
-      return home.error();
-    }
-    return JoiningNode{home.value().node,
-                       {{}, Role::home, DeviceKind::home, home.value().name},
-                       home.value().media,
-                       home.value().manager};
+    HEARTH_TRY_VALUE(home, home_options(settings));
+    return JoiningNode{
+        home.node, {{}, Role::home, DeviceKind::home, home.name}, home.media, home.manager};
   }
-  const auto gateway = gateway_options(settings);
-  if (!gateway) {
-    return gateway.error();
-  }
-  return JoiningNode{gateway.value().node,
+  HEARTH_TRY_VALUE(gateway, gateway_options(settings));
+  return JoiningNode{gateway.node,
                      {{}, Role::client, DeviceKind::gateway, {}},
                      {},
                      settings.text("gateway.manager")};
@@ -164,13 +156,9 @@ Result<void> enter_account(const JoiningNode& node, const JoinFlags& flags,
 }
 
 Result<void> make_keys(const std::string& role, JoiningNode& node) {
-  const auto identity = init_node_folder(node.options.data, role);
-  if (!identity) {
-    return identity.error();
-  }
-  node.device.identity = identity.value();
-  node.device.name =
-      account::joining_device_name(node.device.name, node.device.kind, identity.value().id);
+  HEARTH_TRY_VALUE(identity, init_node_folder(node.options.data, role));
+  node.device.identity = identity;
+  node.device.name = account::joining_device_name(node.device.name, node.device.kind, identity.id);
   return {};
 }
 
@@ -240,9 +228,7 @@ Result<void> join_by_invitation(const std::string& role, const Settings& setting
 /// A new home that is to serve its own network needs no server, so it becomes standalone.
 Result<void> prepare_home(const Settings& settings, const JoinFlags& flags) {
   const auto home = home_options_without_media(settings);
-  if (!home) {
-    return home.error();
-  }
+  HEARTH_TRY(home);
   const auto& data = home.value().node.data;
   if (flags.standalone && is_there(data / joined_file)) {
     write_stderr(
@@ -265,14 +251,8 @@ Result<void> prepare_home(const Settings& settings, const JoinFlags& flags) {
 }  // namespace
 
 Result<void> join_role(const std::string& role, const Settings& settings, const JoinFlags& flags) {
-  if (auto prepared = role == "home" ? prepare_home(settings, flags) : Result<void>(); !prepared) {
-    return prepared;
-  }
-  auto found = joining_node(role, settings);
-  if (!found) {
-    return found.error();
-  }
-  auto& node = found.value();
+  HEARTH_TRY(role == "home" ? prepare_home(settings, flags) : Result<void>());
+  HEARTH_TRY_VALUE(node, joining_node(role, settings));
   node.device.page = flags.page;
   if (role == "home" && !is_in_use(node.options.data)) {
     warn_of_dropped_media(node);

@@ -113,9 +113,7 @@ Result<void> start_by_unit(const std::string& named) {
 Result<void> start_in_background(const std::filesystem::path& data) {
   std::vector<std::string> command{"", "home", "--data", data};
   if (setup::is_unit_of(data)) {  // systemd is out of reach, as after su.
-    if (auto found = check_data_disk(data, /*is_for_unit=*/true); !found) {
-      return found;
-    }
+    HEARTH_TRY(check_data_disk(data, /*is_for_unit=*/true));
     command = setup::unit_command();
   } else if (!is_there(data / "role")) {
     command.emplace_back("--standalone");
@@ -135,12 +133,9 @@ Result<void> start_in_background(const std::filesystem::path& data) {
                                std::filesystem::copy_options::overwrite_existing, ignored);
   }
   std::ignore = ::ftruncate(log.get(), 0);
-  const auto home = start_detached(command, log ? path.string() : "/dev/null");
-  if (!home) {
-    return home.error();
-  }
+  HEARTH_TRY_VALUE(home, start_detached(command, log ? path.string() : "/dev/null"));
   // It also fails if a home that was started in another way has taken the folder.
-  const auto is_lost = [&] { return has_failed(home.value(), {}) && !is_in_use(data); };
+  const auto is_lost = [&] { return has_failed(home, {}) && !is_in_use(data); };
   if (comes_true([&] { return is_lost() || answering_home(data).ok(); }) && !is_lost()) {
     return {};
   }
@@ -163,37 +158,25 @@ Result<void> start_and_open(const std::string& named, const std::string& link) {
   // A desktop keeps the output of its menu entries in a log, where the token must not be.
   OpenOptions page{.is_quiet = ::isatty(STDOUT_FILENO) == 0};
   if (!link.empty()) {
-    const auto invitation = parse_invitation(percent_decoded(link).value_or(link));
-    if (!invitation) {
-      return invitation.error();
-    }
-    page.fragment = "#/join/" + percent_encoded(invitation_text(invitation.value()));
+    HEARTH_TRY_VALUE(invitation, parse_invitation(percent_decoded(link).value_or(link)));
+    page.fragment = "#/join/" + percent_encoded(invitation_text(invitation));
   }
-  const auto data = meant_home(named);
-  if (!data) {
-    return data.error();
-  }
+  HEARTH_TRY_VALUE(data, meant_home(named));
   bool runs = false;
   comes_true([&] {
-    runs = is_in_use(data.value());
+    runs = is_in_use(data);
     return !runs || answering_home(named).ok();
   });
   if (!runs) {
-    const bool is_meant = named.empty() || setup::is_unit_of(data.value());
-    auto started = is_meant && setup::has_enabled_unit() ? start_by_unit(named)
-                                                         : start_in_background(data.value());
-    if (!started) {
-      return started;
-    }
+    const bool is_meant = named.empty() || setup::is_unit_of(data);
+    HEARTH_TRY(is_meant && setup::has_enabled_unit() ? start_by_unit(named)
+                                                     : start_in_background(data));
   }
-  const auto home = answering_home(named);
-  if (!home) {
-    return home.error();
-  }
+  HEARTH_TRY_VALUE(home, answering_home(named));
   write_stderr("The home runs. `hearth stop` stops it.\n");
-  auto opened = open_page(home.value(), page, process_variable);
+  auto opened = open_page(home, page, process_variable);
   static_cast<void>(flush_stdout());
-  print_way_from_elsewhere(home.value());
+  print_way_from_elsewhere(home);
   return opened;
 }
 

@@ -99,8 +99,8 @@ Result<std::shared_ptr<store::ObjectStore>> find_store(const std::string& flag,
                                                        const std::string& data) {
   const auto named =
       flag.empty() && data.empty() ? process_variable("HEARTH_STORE__LOCATION") : flag;
-  const auto location = named.empty() ? store_of_machine(data) : expand_home(named);
-  return location ? store::open_store(location.value()) : location.error();
+  HEARTH_TRY_VALUE(location, named.empty() ? store_of_machine(data) : expand_home(named));
+  return store::open_store(location);
 }
 
 }  // namespace hearth::cli

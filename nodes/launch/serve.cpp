@@ -47,9 +47,9 @@ Result<ServerEntry> entry_from(const ServeFlags& flags) {
   if (!flags.region.empty() && !seal::is_region(flags.region)) {
     return Error{ErrorCode::value_invalid, "--region must be 1 to 16 of a-z, 0-9 and '-'"};
   }
-  const auto address =
-      flags.address.empty() ? Result(seal::Endpoint{}) : parse_server_address(flags.address);
-  return address ? Result(ServerEntry{address.value(), flags.region, {}, {}}) : address.error();
+  HEARTH_TRY_VALUE(address, flags.address.empty() ? Result(seal::Endpoint{})
+                                                  : parse_server_address(flags.address));
+  return ServerEntry{address, flags.region, {}, {}};
 }
 
 /// A folder that the cluster has gone on without may hold the only copy of the changes that were
@@ -228,11 +228,8 @@ Result<bool> wait_for_admission(ServerFolder& folder, const ServerEntry& self, b
                   "Waiting to be admitted.\n",
                   ports_text(self), admission_request(self)));
   for (StopSignals stop; !stop.wait(Millis{1000});) {
-    auto again = ServerFolder::open(folder.path());
-    if (!again) {
-      return again.error();
-    }
-    folder = std::move(again.value());
+    HEARTH_TRY_VALUE(again, ServerFolder::open(folder.path()));
+    folder = std::move(again);
     if (folder.find(self.id()) == self) {
       return true;
     }
@@ -335,9 +332,7 @@ std::string records_json(const ServerEdge& edge, const ServerFolder& folder) {
 
 Result<void> announce_server(const ServerFolder& folder, const ServerEntry& self,
                              const ServeFlags& flags, const ServerEdge& edge) {
-  if (auto remembered = edge.remember(folder.path()); !remembered) {
-    return remembered;
-  }
+  HEARTH_TRY(edge.remember(folder.path()));
   const auto invitation = folder.invitation();
   const auto line = invitation ? invitation_text(invitation.value()) : std::string();
   // Any output but a terminal may be a log. A script that asks for JSON reads it itself.

@@ -84,10 +84,8 @@ Result<ServerEdge> edge_named_by(const ServeFlags& flags) {
     return ServerEdge{};
   }
   const auto before = remembered ? remembered.value() : ServerEdge{};
-  const auto service = parse_edge_domain(*flags.domain, before.service.port);
-  return service ? Result(ServerEdge{service.value(), before.listen, before.proxies,
-                                     before.site_listen})
-                 : service.error();
+  HEARTH_TRY_VALUE(service, parse_edge_domain(*flags.domain, before.service.port));
+  return ServerEdge{service, before.listen, before.proxies, before.site_listen};
 }
 
 Result<void> try_listening(const seal::Endpoint& endpoint, std::string_view flags) {
@@ -183,10 +181,9 @@ Result<void> ServerEdge::prepare(const fs::path& server) const {
   if (!is_on()) {
     return {};
   }
-  const auto keys = init_node_folder(server / "edge", "edge");
-  return keys ? issue_edge_permit(server / "directory", keys.value().id, service,
-                                  server / "edge" / edge_permit_file)
-              : keys.error();
+  HEARTH_TRY_VALUE(keys, init_node_folder(server / "edge", "edge"));
+  return issue_edge_permit(server / "directory", keys.id, service,
+                           server / "edge" / edge_permit_file);
 }
 
 Result<void> ServerEdge::remember(const fs::path& server) const {

@@ -80,9 +80,7 @@ Result<void> configure_pebble(const TestCa& ca) {
 /// Pebble's root, once all ports of the CA answer.
 Result<std::string> root_when_serving(const TestCa& ca) {
   const auto own = read_trimmed_file(ca.server_certificate(), pem_bytes_max);
-  if (!own) {
-    return own.error();
-  }
+  HEARTH_TRY(own);
   const auto get = [&own](std::uint16_t port, const std::string& path) {
     return fetch_https({on_loopback(port), fmt::format("localhost:{}", port), own.value()}, path);
   };
@@ -119,9 +117,7 @@ Result<void> run_test_ca(const TestCa& ca, int ready_fd) {
   ::pthread_sigmask(SIG_BLOCK, &awaited, nullptr);
   ::signal(SIGPIPE, SIG_IGN);
   ::fcntl(ready_fd, F_SETFD, FD_CLOEXEC);
-  if (auto configured = configure_pebble(ca); !configured) {
-    return configured;
-  }
+  HEARTH_TRY(configure_pebble(ca));
   const auto log_path = ca.folder / "log";
   const UniqueFd log(::open(log_path.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600));
   if (!log) {
@@ -141,9 +137,7 @@ Result<void> run_test_ca(const TestCa& ca, int ready_fd) {
       signal = ::sigtimedwait(&awaited, nullptr, &look_pause);
       continue;
     }
-    if (auto written = write_file(ca.current_root(), root.value(), 0644); !written) {
-      return written;
-    }
+    HEARTH_TRY(write_file(ca.current_root(), root.value(), 0644));
     announce_ready(ready_fd, {{on_loopback(ca.acme_port)}, on_loopback(ca.management_port)});
     ::sigwait(&awaited, &signal);
   }

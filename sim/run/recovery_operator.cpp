@@ -64,18 +64,13 @@ Result<void> RecoveryOperator::export_from(const storage::EventLog& log) {
   exported.resize(world_.groups());
   std::vector<StoredPiece> file;
   for (std::uint32_t number = 0; number < world_.groups(); ++number) {
-    const auto wanted = replication::plan_export(log, GroupId{number}, exported[number]);
-    if (!wanted) {
-      return wanted.error();
-    }
+    HEARTH_TRY_VALUE(wanted, replication::plan_export(log, GroupId{number}, exported[number]));
     const auto keep = [&](const replication::ExportPiece& piece) {
-      file.push_back({wanted.value(), piece});
+      file.push_back({wanted, piece});
       return Result<void>();
     };
-    if (auto done = replication::export_group(log, GroupId{number}, wanted.value(), keep); !done) {
-      return done;
-    }
-    exported[number] = wanted.value().last;
+    HEARTH_TRY(replication::export_group(log, GroupId{number}, wanted, keep));
+    exported[number] = wanted.last;
   }
   std::move(file.begin(), file.end(), std::back_inserter(store_));
   exported_ = std::move(exported);

@@ -10,11 +10,8 @@ namespace hearth::sim {
 
 Result<ListVerifier::Signed> ListVerifier::verify(const seal::SignedListBytes& signed_list) {
   if (!last_ || last_->bytes != signed_list) {
-    auto list = seal::verify_node_list(signed_list.get(), roots, WallTime{});
-    if (!list) {
-      return list.error();
-    }
-    last_ = Signed{signed_list, std::move(list.value())};
+    HEARTH_TRY_VALUE(list, seal::verify_node_list(signed_list.get(), roots, WallTime{}));
+    last_ = Signed{signed_list, std::move(list)};
   }
   return *last_;
 }
@@ -53,16 +50,11 @@ Result<void> ListKeeper::load(const seal::Identity& self) {
   has_file_changed_ = false;
   struck_by_ = {};
   download_pause_ = Millis{0};
-  const auto configured = verifier_.verify(file_);
-  if (!configured) {
-    return configured.error();
-  }
-  const auto& list = configured.value().list;
+  HEARTH_TRY_VALUE(configured, verifier_.verify(file_));
+  const auto& list = configured.list;
   const bool is_stored_newer = stored_ && seal::supersedes(stored_->list, list.version());
-  current_ = is_stored_newer ? *stored_ : configured.value();
-  if (auto checked = check_server(); !checked) {
-    return checked;
-  }
+  current_ = is_stored_newer ? *stored_ : configured;
+  HEARTH_TRY(check_server());
   if (seal::is_rollback(current_.list.serial, serial_followed_)) {
     return Error{ErrorCode::value_invalid, "the node list is older than one that was followed"};
   }
@@ -85,9 +77,7 @@ Result<void> ListKeeper::check_server() {
 Result<bool> ListKeeper::poll(const link::LinkCounters& link, Instant now) {
   const auto before = current_.list.version();
   if (std::exchange(has_file_changed_, false)) {
-    if (const auto read = read_changed_file(); !read) {
-      return read.error();
-    }
+    HEARTH_TRY(read_changed_file());
   }
   if (auto adopted = link.node_list.load(); adopted != from_link_) {
     from_link_ = std::move(adopted);

@@ -95,11 +95,8 @@ Result<Bytes> read_bytes(const std::filesystem::path& path, std::size_t bytes_ma
 }
 
 Result<std::string> read_text(const std::filesystem::path& path, std::size_t bytes_max) {
-  const auto bytes = read_bytes(path, bytes_max);
-  if (!bytes) {
-    return bytes.error();
-  }
-  return decode_text({reinterpret_cast<const char*>(bytes.value().data()), bytes.value().size()});
+  HEARTH_TRY_VALUE(bytes, read_bytes(path, bytes_max));
+  return decode_text({reinterpret_cast<const char*>(bytes.data()), bytes.size()});
 }
 
 }  // namespace hearth::input

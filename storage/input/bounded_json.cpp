@@ -184,8 +184,8 @@ template nlohmann::json json_or_null(std::string_view);
 template nlohmann::ordered_json json_or_null(std::string_view);
 
 Result<void> check_json(std::string_view text) {
-  const auto checked = JsonBuilder<nlohmann::json>(text, false).build();
-  return checked ? Result<void>() : checked.error();
+  HEARTH_TRY(JsonBuilder<nlohmann::json>(text, false).build());
+  return {};
 }
 
 JsonChildren::JsonChildren(std::string_view text) {

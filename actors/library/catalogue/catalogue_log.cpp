@@ -60,11 +60,8 @@ CatalogueRows changed_rows(const CatalogueStore& store, const StoreChanges& chan
 }
 
 Result<void> restore_part(BytesView bytes, CatalogueMachine& catalogue) {
-  const auto part = decode<CatalogueSnapshot>(bytes);
-  if (!part) {
-    return part.error();
-  }
-  catalogue.restore(part.value());
+  HEARTH_TRY_VALUE(part, decode<CatalogueSnapshot>(bytes));
+  catalogue.restore(part);
   return {};
 }
 
@@ -95,9 +92,8 @@ bool agrees_with_rows(const storage::LogReader& log, const CatalogueStore& store
 Result<void> CatalogueLog::recover(const storage::LogReader& log, CatalogueMachine& catalogue) {
   const auto last = log.last_sequence(stream);
   auto found = log.snapshot(stream);
-  if (!last || !found) {
-    return last ? found.error() : last.error();
-  }
+  HEARTH_TRY(last);
+  HEARTH_TRY(found);
   sequence_ = last.value();
   const auto snapshot = std::move(found.value()).value_or(storage::Snapshot{});
   const std::string_view marker(reinterpret_cast<const char*>(snapshot.state.data()),
@@ -136,11 +132,8 @@ bool CatalogueLog::catch_up(const storage::LogReader& log, const Position& posit
       return reached == position ? Result<void>()
                                  : Error{ErrorCode::log_corrupt, "another history"};
     }
-    const auto event = decode<CatalogueEvent>(record);
-    if (!event) {
-      return event.error();
-    }
-    catalogue.apply(event.value());
+    HEARTH_TRY_VALUE(event, decode<CatalogueEvent>(record));
+    catalogue.apply(event);
     return {};
   };
   // Checking a larger catalogue against its rows would double the startup time. There the daily
@@ -161,21 +154,14 @@ Result<void> CatalogueLog::recover_without_rows(const storage::LogReader& log,
                                                 const storage::Snapshot& snapshot,
                                                 CatalogueMachine& catalogue) {
   if (snapshot.sequence != 0) {
-    if (auto restored = restore_part(snapshot.state, catalogue); !restored) {
-      return restored;
-    }
+    HEARTH_TRY(restore_part(snapshot.state, catalogue));
   }
   auto replayed = log.replay(stream, snapshot.sequence, [&](auto, BytesView bytes) -> Result<void> {
-    const auto event = decode<CatalogueEvent>(bytes);
-    if (!event) {
-      return event.error();
-    }
-    catalogue.apply(event.value());
+    HEARTH_TRY_VALUE(event, decode<CatalogueEvent>(bytes));
+    catalogue.apply(event);
     return {};
   });
-  if (!replayed) {
-    return replayed;
-  }
+  HEARTH_TRY(replayed);
   return log.rows(stream, "", [this](std::string_view key, BytesView) {
     leftovers_.emplace(key);
     return Result<void>();

@@ -298,9 +298,7 @@ std::string rules_naming(const SmartQuery& query, const ItemId& renamed, const s
 Result<void> complete_record(PersonalChange change, PersonalChanged& event, ChangeOrder& order,
                              bool has_family, const LibraryItems& items) {
   if (!change.is_mark()) {
-    if (auto completed = complete_playlist_change(change, has_family, items); !completed) {
-      return completed;
-    }
+    HEARTH_TRY(complete_playlist_change(change, has_family, items));
   }
   event.id = change.id;
   event.made_at_ms = change.made_at_ms;

@@ -426,10 +426,7 @@ Result<ItemsPage> PersonalLibrary::take_import(const PersonalChange& wanted,
   if (event) {
     event->stamps.push_back(applied_stamp(wanted.id, caller.now.time_since_epoch().count()));
   }
-  if (const auto recorded = event ? record(*event, items, step, imported.unknown) : Result<void>();
-      !recorded) {
-    return recorded.error();
-  }
+  HEARTH_TRY(event ? record(*event, items, step, imported.unknown) : Result<void>());
   if (file) {
     drop_copies_of_files(caller, step);
   }

@@ -168,23 +168,13 @@ Result<ItemsPage> PersonalLibrary::change(const PersonalChange& wanted, const Li
   if (moved.empty()) {
     return make_change(wanted, caller, step);
   }
-  const auto view = view_for(caller, step.catalogue);
   if (wanted.is_mark()) {
-    const auto& succession = moved.at(wanted.target());
-    for (const auto& each : view.personal().has_applied(wanted.id)
-                                ? std::vector<PersonalChange>()
-                                : changes_for_heirs(wanted, succession)) {
-      if (auto made = make_change(each, caller, step); !made) {
-        return made;
-      }
-    }
-    return step.index.show({succession.heirs.front().id}, view);
+    return mark_heirs(wanted, moved.at(wanted.target()), caller, step);
   }
+  const auto view = view_for(caller, step.catalogue);
   // Some playlist entries name replaced files. Store the old ids first and then redirect them, so
   // that each entry records which file its owner chose. Share links depend on that.
-  if (auto made = make_change(wanted, caller, step); !made) {
-    return made;
-  }
+  HEARTH_TRY(make_change(wanted, caller, step));
   ItemsRelinked relinked;
   for (const auto& [former, succession] : moved) {
     relinked.relinks.push_back({former, succession.heirs.front().id, kind_of_relink(succession)});
@@ -193,6 +183,19 @@ Result<ItemsPage> PersonalLibrary::change(const PersonalChange& wanted, const Li
              step);
   write(step);
   return step.index.show({subject_of(wanted)}, view);
+}
+
+Result<ItemsPage> PersonalLibrary::mark_heirs(const PersonalChange& wanted,
+                                              const Succession& succession,
+                                              const LibraryCaller& caller,
+                                              const PersonalStep& step) {
+  const auto view = view_for(caller, step.catalogue);
+  for (const auto& each : view.personal().has_applied(wanted.id)
+                              ? std::vector<PersonalChange>()
+                              : changes_for_heirs(wanted, succession)) {
+    HEARTH_TRY(make_change(each, caller, step));
+  }
+  return step.index.show({succession.heirs.front().id}, view);
 }
 
 Successions PersonalLibrary::find_heirs(std::vector<ItemId> ids, const LibraryCaller& caller,
@@ -272,23 +275,19 @@ Result<ItemsPage> PersonalLibrary::make_change(const PersonalChange& wanted,
 Result<void> PersonalLibrary::record(const PersonalChanged& event, const LibraryItems& items,
                                      const PersonalStep& step, const CatalogueStore& missing) {
   const auto& data = log_.of(event.account);
-  if (auto checked = data.check(event); !checked) {
-    return checked;
-  }
+  HEARTH_TRY(data.check(event));
   const auto described = described_by(event, missing, tracker_.known().store());
-  const auto charged = budget_.charge(
-      event.account, added_bytes(event, data) + description_bytes(missing, described), data,
-      tracker_.known().store());
-  if (!charged) {
-    return charged.error();
-  }
+  HEARTH_TRY_VALUE(charged,
+                   budget_.charge(event.account,
+                                  added_bytes(event, data) + description_bytes(missing, described),
+                                  data, tracker_.known().store()));
   for (const auto slot : described) {
     tracker_.known().put(missing.entry(slot));
   }
   for (const auto& each : records_of(event)) {
     add_to_log(each, items, step);
   }
-  if (charged.value() == PersonalBudget::Count::stale) {
+  if (charged == PersonalBudget::Count::stale) {
     forget_unreferenced(step);
     budget_.recount(event.account, log_.of(event.account), tracker_.known().store());
   } else if (const auto& known = tracker_.known().store();

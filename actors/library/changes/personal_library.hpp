@@ -99,6 +99,9 @@ class PersonalLibrary {
   [[nodiscard]] Result<ItemsPage> make_change(const PersonalChange& wanted,
                                               const LibraryCaller& caller,
                                               const PersonalStep& step);
+  [[nodiscard]] Result<ItemsPage> mark_heirs(const PersonalChange& wanted,
+                                             const Succession& succession,
+                                             const LibraryCaller& caller, const PersonalStep& step);
   [[nodiscard]] Result<ItemsPage> take_import(const PersonalChange& wanted,
                                               const LibraryCaller& caller,
                                               const PersonalStep& step);

@@ -99,9 +99,7 @@ LibraryScope LinkedItem::scope_for(const ItemId& item) const {
 }
 
 Result<ItemsPage> LinkedItem::redacted(Result<ItemsPage> page) const {
-  if (!page) {
-    return page;
-  }
+  HEARTH_TRY(page);
   page.value().revision = 0;
   for (auto& item : page.value().items) {
     if (item.id == root_ || item.id == alias_) {

@@ -54,13 +54,10 @@ Result<std::vector<ItemId>> expand_containers(const LibraryItems& items,
   std::vector<PendingRef> stack;
   for (const auto& id : ids) {
     const auto missing = items.find_missing(id);
-    const auto ref = missing && items.view().known()->at(missing->slot()).is_media()
-                         ? *missing
-                         : items.look_up(id);
-    if (!ref) {
-      return ref.error();
-    }
-    stack.push_back({ref.value(), nullptr});
+    HEARTH_TRY_VALUE(ref, missing && items.view().known()->at(missing->slot()).is_media()
+                              ? *missing
+                              : items.look_up(id));
+    stack.push_back({ref, nullptr});
   }
   std::ranges::reverse(stack);
   const auto& store = items.store();

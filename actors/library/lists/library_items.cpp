@@ -86,8 +86,8 @@ Result<Ref> LibraryItems::look_up(const ItemId& id) const {
   if (ref) {
     return *ref;
   }
-  const auto entry = view().look_up(id);
-  return entry ? Error{ErrorCode::item_unknown, "no item " + to_text(id)} : entry.error();
+  HEARTH_TRY(view().look_up(id));
+  return Error{ErrorCode::item_unknown, "no item " + to_text(id)};
 }
 
 std::optional<Ref> LibraryItems::find_missing(const ItemId& id) const {

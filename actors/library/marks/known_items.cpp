@@ -17,11 +17,8 @@ Result<void> KnownItems::recover(const storage::LogReader& log, storage::StreamI
     return {};
   }
   auto read = log.rows(stream, "k", [this](std::string_view, BytesView value) -> Result<void> {
-    const auto row = decode<CatalogueSnapshot>(value);
-    if (!row) {
-      return row.error();
-    }
-    for (const auto& entry : row.value().entries) {
+    HEARTH_TRY_VALUE(row, decode<CatalogueSnapshot>(value));
+    for (const auto& entry : row.entries) {
       store_.put(entry);
     }
     return {};

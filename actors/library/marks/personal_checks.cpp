@@ -31,8 +31,8 @@ Result<void> check_edit(const PlaylistEdit& edit) {
     return Error{ErrorCode::value_invalid,
                  "the rules take more than 16 KiB: put them into a media folder as an .nsp file"};
   }
-  const auto rules = edit.rules ? parse_smart_rules(*edit.rules) : SmartRules{};
-  return rules ? Result<void>() : rules.error();
+  HEARTH_TRY(edit.rules ? parse_smart_rules(*edit.rules) : SmartRules{});
+  return {};
 }
 
 }  // namespace hearth::home

@@ -30,9 +30,7 @@ Result<void> check_queue(const SaveQueue& queue) {
   if (queue.items.size() > playlist_items_max) {
     return too_many_entries();
   }
-  if (auto named = queue.app.empty() ? Result<void>() : check_new_name(queue.app); !named) {
-    return named;
-  }
+  HEARTH_TRY(queue.app.empty() ? Result<void>() : check_new_name(queue.app));
   if (queue.index != 0 && queue.index >= queue.items.size()) {
     return Error{ErrorCode::value_invalid, "index is past the end of the queue: count from 0"};
   }
@@ -161,9 +159,7 @@ Result<void> PersonalData::check_playlist(const PersonalChanged& event) const {
     return Error{ErrorCode::value_invalid,
                  "a playlist has either rules or entries of its own: create another one"};
   }
-  if (auto checked = check_edit(edit); !checked) {
-    return checked;
-  }
+  HEARTH_TRY(check_edit(edit));
   std::size_t others = 0;
   for (const auto& [id, playlist] : playlists_) {
     if (id != subject) {

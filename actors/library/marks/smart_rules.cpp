@@ -385,11 +385,7 @@ Result<SmartRules> parse_smart_rules(std::string_view json, SmartDefaults defaul
 }
 
 Result<SmartFile> read_smart_file(std::string_view text) {
-  const auto parsed = input::parse_json<RuleJson>(without_json_comments(text));
-  if (!parsed) {
-    return parsed.error();
-  }
-  const auto& json = parsed.value();
+  HEARTH_TRY_VALUE(json, input::parse_json<RuleJson>(without_json_comments(text)));
   if (!json.is_object()) {
     return Error{ErrorCode::value_invalid, R"(is no JSON object such as {"all": []})"};
   }

@@ -68,11 +68,8 @@ Result<Json> post_to_home(const GrantCall& call, const char* tail, const Json& b
 /// Without a public URL, the URL is that of the gateway or home that the command talks to.
 Result<Json> create_grant(const GrantCall& call, const std::string& home, const Json& body) {
   if (!call.options.with_urls) {
-    auto listed = call.api.get(grants_path(call, home));
-    if (!listed) {
-      return listed;
-    }
-    if (!listed.value().contains("publicUrl") && !listed.value().contains("lanUrl")) {
+    HEARTH_TRY_VALUE(listed, call.api.get(grants_path(call, home)));
+    if (!listed.contains("publicUrl") && !listed.contains("lanUrl")) {
       return Error{ErrorCode::unreachable,
                    "the home has no public address: run `hearth https on` at the home, or name a "
                    "running gateway or home with --to for a URL that works only there"};
@@ -164,11 +161,8 @@ Result<Json> folder_on_disk(const ApiClient& api, const std::string& home,
 Result<std::string> folder_id(const ApiClient& api, const Json& homes, const std::string& home,
                               std::string typed) {
   if (typed.starts_with('/') && typed.find_first_not_of('/') != std::string::npos) {
-    const auto found = folder_on_disk(api, home, typed);
-    if (!found) {
-      return found.error();
-    }
-    typed = text_at(found.value(), "item");
+    HEARTH_TRY_VALUE(found, folder_on_disk(api, home, typed));
+    typed = text_at(found, "item");
   }
   const auto listed = locate_folder(api, homes, home + ':' + typed);
   if (!listed && listed.error().code == ErrorCode::item_unknown) {
@@ -288,37 +282,28 @@ Result<Json> list_persons(const GrantCall& call) {
 static Result<Json> body_with_lifetime(const GrantCall& call) {
   Json body = Json::object();
   if (name_key(call.flags.expires) != "never") {
-    const auto seconds = duration_seconds("--expires", call.flags.expires);
-    if (!seconds) {
-      return seconds.error();
-    }
-    if (seconds.value() > link_lifetime_max_s) {
+    HEARTH_TRY_VALUE(seconds, duration_seconds("--expires", call.flags.expires));
+    if (seconds > link_lifetime_max_s) {
       return Error{ErrorCode::value_invalid,
                    "--expires is at most 3650d: leave it out for access that does not expire"};
     }
-    body["expiresInS"] = seconds.value();
+    body["expiresInS"] = seconds;
   }
   return body;
 }
 
 Result<Json> create_link(const GrantCall& call) {
-  auto body = body_with_lifetime(call);
-  if (!body) {
-    return body;
-  }
-  const auto found = locate_item_to_link(call.api, call.options.home, typed_words(call));
-  if (!found) {
-    return found.error();
-  }
-  if (found.value().item.empty()) {
+  HEARTH_TRY_VALUE(body, body_with_lifetime(call));
+  HEARTH_TRY_VALUE(found, locate_item_to_link(call.api, call.options.home, typed_words(call)));
+  if (found.item.empty()) {
     return Error{ErrorCode::value_invalid, "name the file, folder, album or playlist to share"};
   }
-  body.value()["item"] = found.value().item;
+  body["item"] = found.item;
   if (call.flags.gives_originals) {
-    body.value()["originals"] = true;
+    body["originals"] = true;
   }
-  const auto& home = found.value().home;
-  HEARTH_TRY_VALUE(link, create_grant(call, home, body.value()));
+  const auto& home = found.home;
+  HEARTH_TRY_VALUE(link, create_grant(call, home, body));
   // Only a link that hides the place has "originals". An outdated program has another default.
   if (link.contains("originals") == call.flags.gives_originals) {
     HEARTH_TRY(call.api.send("DELETE",
@@ -347,26 +332,17 @@ Result<Json> invite_browser(const GrantCall& call) {
 }
 
 Result<Json> approve_code(const GrantCall& call) {
-  auto body = body_with_lifetime(call);
-  if (!body) {
-    return body;
-  }
-  body.value()["code"] = typed_words(call);
-  return post_to_home(call, "/approve", body.value());
+  HEARTH_TRY_VALUE(body, body_with_lifetime(call));
+  body["code"] = typed_words(call);
+  return post_to_home(call, "/approve", body);
 }
 
 Result<Json> list_grants(const GrantCall& call) {
-  const auto homes = homes_to_ask(call);
-  if (!homes) {
-    return homes.error();
-  }
+  HEARTH_TRY_VALUE(homes, homes_to_ask(call));
   Json grants = Json::array();
-  for (const auto& home : homes.value()) {
-    auto listed = call.api.get(grants_path(call, home));
-    if (!listed) {
-      return listed;
-    }
-    for (auto grant : list_at(listed.value(), call.noun.member)) {
+  for (const auto& home : homes) {
+    HEARTH_TRY_VALUE(listed, call.api.get(grants_path(call, home)));
+    for (auto grant : list_at(listed, call.noun.member)) {
       if (grant.is_object()) {
         grant["home"] = home;
         grants.push_back(std::move(grant));
@@ -379,16 +355,12 @@ Result<Json> list_grants(const GrantCall& call) {
 namespace {
 
 Result<Json> typed_grant(const GrantCall& call) {
-  auto all = list_grants(call);
-  if (!all) {
-    return all;
-  }
+  HEARTH_TRY_VALUE(all, list_grants(call));
   const auto typed = typed_words(call);
-  auto found = grants_named(all.value().get<std::vector<Json>>(), typed);
+  auto found = grants_named(all.get<std::vector<Json>>(), typed);
   if (found.empty() && call.flags.with_created && ItemId::parse(typed)) {  // It has ended before.
-    const auto home = choose_home(call.api, call.options.home);
-    return home ? Result<Json>(Json{{"id", typed}, {"name", typed}, {"home", home.value()}})
-                : home.error();
+    HEARTH_TRY_VALUE(home, choose_home(call.api, call.options.home));
+    return Json{{"id", typed}, {"name", typed}, {"home", home}};
   }
   if (found.empty()) {
     return Error{ErrorCode::not_found,

@@ -38,20 +38,17 @@ struct BackupFlags {
 };
 
 Result<void> create_home_backup(const BackupFlags& flags, const fs::path& data) {
-  const auto file = absolute_path(flags.file);
-  if (!file) {
-    return file.error();
-  }
-  if (const auto made = backup::create_backup(data, file.value(), wall_now()); !made) {
+  HEARTH_TRY_VALUE(file, absolute_path(flags.file));
+  if (const auto made = backup::create_backup(data, file, wall_now()); !made) {
     return backup::with_damage_remedy(made.error(), data);
   }
   if (flags.json) {
     fmt::print("{}\n", json_object({{"data", json_text(data.string())},
-                                    {"file", json_text(file.value().string())}}));
+                                    {"file", json_text(file.string())}}));
     return {};
   }
   fmt::print("The home in {} is backed up in {}.\nThat file holds its keys, so keep it private.\n",
-             printable(data.string()), printable(file.value().string()));
+             printable(data.string()), printable(file.string()));
   return {};
 }
 
@@ -86,13 +83,11 @@ Result<void> restore_home_backup(const BackupFlags& flags, const fs::path& data)
     }
     media.emplace_back(home::media_folder_named(absolute.value().string()));
   }
-  auto told = backup::restore_home({data, flags.file, flags.keeps_access, flags.is_without_backup});
-  if (!told) {
-    return told.error();
-  }
-  auto pointed = point_to_media(data, media, told.value());
+  HEARTH_TRY_VALUE(
+      told, backup::restore_home({data, flags.file, flags.keeps_access, flags.is_without_backup}));
+  auto pointed = point_to_media(data, media, told);
   std::vector<std::string> notes;
-  for (const auto& sentence : told.value()) {
+  for (const auto& sentence : told) {
     if (flags.json) {
       notes.push_back(json_text(sentence));
     } else {
@@ -132,9 +127,7 @@ Result<void> confirm_copied_folder(const BackupFlags& flags, const fs::path& dat
 
 Result<void> list_home_backups(const BackupFlags& flags, const fs::path& data) {
   HEARTH_TRY(require_home_folder(data));
-  if (auto known = backup::check_backup_folder(data); !known) {
-    return known;
-  }
+  HEARTH_TRY(backup::check_backup_folder(data));
   const auto folder = backup::backup_folder(data).string();
   std::vector<std::string> rows;
   for (const auto& [path, header] : backup::backups_of(data)) {

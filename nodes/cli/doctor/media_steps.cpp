@@ -39,12 +39,9 @@ Result<Connection> connection_to(const LocalNode& gateway) {
   if (gateway.url.empty()) {
     auto sources = sources_of("gateway");
     sources.flags["node.data"] = {gateway.data.string()};
-    const auto settings = load_role_settings("gateway", sources);
-    if (!settings) {
-      return settings.error();
-    }
-    const auto token = settings.value().text("gateway.token_file");
-    options.to = "http://" + settings.value().text("gateway.http");
+    HEARTH_TRY_VALUE(settings, load_role_settings("gateway", sources));
+    const auto token = settings.text("gateway.token_file");
+    options.to = "http://" + settings.text("gateway.http");
     options.token_file = token.empty() ? (gateway.data / "token").string() : token;
   }
   // HEARTH_TOKEN may be that of another gateway.
@@ -67,8 +64,8 @@ Result<std::string> account_of(const LocalNode& player) {
   }
   HEARTH_TRY_VALUE(own, account::open_device(places_of(player)));
   auto session = account::session_of(own);
-  const auto listed = account::own_account(session);
-  return listed ? Result(listed.value().name) : listed.error();
+  HEARTH_TRY_VALUE(listed, account::own_account(session));
+  return listed.name;
 }
 
 /// The JSON of `hearth account usage` for the account of `node`.

@@ -119,11 +119,8 @@ Result<std::string> result_of(const DuckDbQuery& query, const QueryFlags& flags)
     const auto json = query_json(query);
     return json ? Result<std::string>(escape_json_controls(json.value()) + "\n") : json;
   }
-  const auto table = query_table(query);
-  if (!table) {
-    return table.error();
-  }
-  return flags.csv ? csv_text(table.value()) : table_text(table.value());
+  HEARTH_TRY_VALUE(table, query_table(query));
+  return flags.csv ? csv_text(table) : table_text(table);
 }
 
 /// A user without a cache folder that can be written, as in a container, gets a temporary one.

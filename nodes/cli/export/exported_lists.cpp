@@ -18,8 +18,8 @@ Result<std::vector<SignedList>> lists_under(store::ObjectStore& folder, const Cl
   if (choice.named.empty()) {
     return load_lists(folder, cluster);
   }
-  auto list = load_node_list(choice.named, cluster);
-  return list ? Result(std::vector{std::move(list.value())}) : list.error();
+  HEARTH_TRY_VALUE(list, load_node_list(choice.named, cluster));
+  return std::vector{std::move(list)};
 }
 
 }  // namespace

@@ -54,10 +54,7 @@ enum class HttpsWish { status, on, off, renew };
 
 Result<Json> ask_home(ConnectionOptions options, HttpsWish wish) {
   options.prefers_home = true;
-  const auto connection = find_connection(options, process_environment);
-  if (!connection) {
-    return connection.error();
-  }
+  HEARTH_TRY_VALUE(connection, find_connection(options, process_environment));
   const auto ask = [wish](const Connection& with) {
     const ApiClient api(with);
     return wish == HttpsWish::status ? api.get("/https")
@@ -65,12 +62,12 @@ Result<Json> ask_home(ConnectionOptions options, HttpsWish wish) {
                ? api.post("/https")
                : api.send("PUT", "/https", {{"enabled", wish == HttpsWish::on}});
   };
-  auto status = ask(connection.value());
+  auto status = ask(connection);
   if (status || status.error().code != ErrorCode::not_found) {
     return status;
   }
-  const auto home = up::home_behind(connection.value().gateway);
-  return home ? ask(home.value()) : home.error();
+  HEARTH_TRY_VALUE(home, up::home_behind(connection.gateway));
+  return ask(home);
 }
 
 void run_https(Invocation& invocation, const HttpsFlags& flags, HttpsWish wish) {

@@ -27,18 +27,15 @@ struct TypedPlace {
 
 Result<TypedPlace> in_online_home(const Json& homes, const std::string& wanted,
                                   const std::string& rest) {
-  const auto id = choose_home(homes, wanted);
-  if (!id) {
-    return id.error();
-  }
+  HEARTH_TRY_VALUE(id, choose_home(homes, wanted));
   for (const auto& each : homes) {
-    if (text_at(each, "id") == id.value() && !flag_at(each, "online")) {
+    if (text_at(each, "id") == id && !flag_at(each, "online")) {
       return Error{ErrorCode::home_offline,
                    fmt::format("the home {} is offline: check that it is running and online",
                                text_at(each, "name"))};
     }
   }
-  return TypedPlace{id.value(), trimmed_name(rest)};
+  return TypedPlace{id, trimmed_name(rest)};
 }
 
 bool names_home(const Json& homes, const std::string& text) {
@@ -201,11 +198,7 @@ Candidates with_whole_title(const Matches& matches, const std::string& title) {
 
 /// A whole title beats words.
 Result<Candidates> by_title(const ApiClient& api, const TypedPlace& place) {
-  const auto matches = search_words(api, place);
-  if (!matches) {
-    return matches.error();
-  }
-  const auto& all = matches.value();
+  HEARTH_TRY_VALUE(all, search_words(api, place));
   const auto named = with_whole_title(all, place.rest);
   if (!named.empty()) {
     return named;
@@ -222,9 +215,7 @@ Result<Candidates> same_as_local_file(const ApiClient& api, const TypedPlace& pl
   const auto path = failure ? std::string() : file.string();
   for (auto at = path.find('/'); at != std::string::npos; at = path.find('/', at + 1)) {
     auto found = at_path(api, {place.home, path.substr(at)}, false);
-    if (!found) {
-      return found;
-    }
+    HEARTH_TRY(found);
     if (!found.value().empty()) {
       std::erase_if(found.value(), [&](const Json& each) {
         return each.value("size", Json()) != size ||
@@ -275,8 +266,8 @@ Error no_exact_match(const std::string& typed, const Matches& matches) {
 
 Result<TypedPlace> typed_place(const ApiClient& api, const std::string& home,
                                const std::string& typed) {
-  const auto homes = api.get("/homes");
-  return homes ? split_place(list_at(homes.value(), "homes"), home, typed) : homes.error();
+  HEARTH_TRY_VALUE(homes, api.get("/homes"));
+  return split_place(list_at(homes, "homes"), home, typed);
 }
 
 }  // namespace
@@ -284,19 +275,17 @@ Result<TypedPlace> typed_place(const ApiClient& api, const std::string& home,
 Result<LocatedItem> locate_folder(const ApiClient& api, const Json& homes,
                                   const std::string& typed) {
   const bool is_whole = names_home(homes, typed);
-  const auto place = is_whole ? in_online_home(homes, typed, "") : split_place(homes, "", typed);
-  if (!place) {
-    return place.error();
-  }
-  const auto& rest = place.value().rest;
+  HEARTH_TRY_VALUE(place,
+                   is_whole ? in_online_home(homes, typed, "") : split_place(homes, "", typed));
+  const auto& rest = place.rest;
   if (is_whole || ItemId::parse(rest)) {
-    return LocatedItem{place.value().home, rest};
+    return LocatedItem{place.home, rest};
   }
   // An empty shell variable must not show the whole library.
   if (rest.find_first_not_of('/') == std::string::npos) {
     return Error{ErrorCode::value_invalid, "the folder is empty: give HOME:FOLDER, or only HOME"};
   }
-  const auto found = at_path(api, place.value(), true);
+  const auto found = at_path(api, place, true);
   if (found && found.value().empty()) {
     const auto colon = rest == trimmed_name(typed) ? rest.find(':') : std::string::npos;
     return Error{
@@ -307,16 +296,12 @@ Result<LocatedItem> locate_folder(const ApiClient& api, const Json& homes,
                           "root, as `hearth library ls -r` prints it",
                           rest)};
   }
-  return found ? only_candidate(place.value(), found.value()) : found.error();
+  return found ? only_candidate(place, found.value()) : found.error();
 }
 
 Result<LocatedItem> locate_item(const ApiClient& api, const std::string& home,
                                 const std::string& typed) {
-  const auto split = typed_place(api, home, typed);
-  if (!split) {
-    return split.error();
-  }
-  const auto& place = split.value();
+  HEARTH_TRY_VALUE(place, typed_place(api, home, typed));
   if (place.rest.empty() || ItemId::parse(place.rest)) {
     return LocatedItem{place.home, place.rest};
   }
@@ -330,11 +315,7 @@ Result<LocatedItem> locate_item(const ApiClient& api, const std::string& home,
 
 Result<LocatedItem> locate_item_to_link(const ApiClient& api, const std::string& home,
                                         const std::string& typed) {
-  const auto split = typed_place(api, home, typed);
-  if (!split) {
-    return split.error();
-  }
-  const auto& place = split.value();
+  HEARTH_TRY_VALUE(place, typed_place(api, home, typed));
   if (place.rest.empty() || ItemId::parse(place.rest)) {
     return LocatedItem{place.home, place.rest};
   }
@@ -345,30 +326,23 @@ Result<LocatedItem> locate_item_to_link(const ApiClient& api, const std::string&
       return only_candidate(place, at_that_path);
     }
   }
-  auto matches = search_words(api, place);
-  if (!matches) {
-    return matches.error();
-  }
-  auto& lists = matches.value().lists;
+  HEARTH_TRY_VALUE(matches, search_words(api, place));
+  auto& lists = matches.lists;
   const auto named = with_title(lists, place.rest);
   const bool names_artist = std::any_of(named.begin(), named.end(), is_artist);
   std::erase_if(lists, is_artist);
-  const auto found = exactly_named(api, place, matches.value());
-  if (!found) {
-    return found.error();
-  }
-  if (found.value().size() > 1) {
+  HEARTH_TRY_VALUE(found, exactly_named(api, place, matches));
+  if (found.size() > 1) {
     return choice_error(
-        fmt::format("\"{}\" matches several items; give an id or a path:", place.rest),
-        found.value());
+        fmt::format("\"{}\" matches several items; give an id or a path:", place.rest), found);
   }
-  if (!found.value().empty()) {
-    return only_candidate(place, found.value());
+  if (!found.empty()) {
+    return only_candidate(place, found);
   }
   return names_artist ? Error{ErrorCode::value_invalid,
                               "a link leads to a file, a folder, an album or a playlist: for an "
                               "artist, make a playlist and share that"}
-                      : no_exact_match(place.rest, matches.value());
+                      : no_exact_match(place.rest, matches);
 }
 
 }  // namespace hearth::cli

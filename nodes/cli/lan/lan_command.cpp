@@ -28,11 +28,8 @@ CLI::App* add_lan_command(CLI::App& parent, Invocation& invocation, const ApiCom
                    "this needs a gateway or home that keeps running: start `hearth gateway`, or "
                    "name one with --to"};
     }
-    const auto answer = ask(api, options);
-    if (!answer) {
-      return answer.error();
-    }
-    print_answer(options.out, answer.value(), options.json ? nullptr : describe);
+    HEARTH_TRY_VALUE(answer, ask(api, options));
+    print_answer(options.out, answer, options.json ? nullptr : describe);
     return {};
   };
   auto lasting = command;

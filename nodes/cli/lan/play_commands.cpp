@@ -140,11 +140,8 @@ Result<Json> seek_renderer(const ApiClient& api, const PlayFlags& flags) {
         fmt::format("\"{}\" is not a valid position: write it like 90, 1:30, 1:02:03, +30 or -10",
                     flags.value)};
   }
-  auto present = wanted.sign == 0 ? Json::object() : api.get(flags.path());
-  if (!present) {
-    return present;
-  }
-  const auto position = wanted.applied(number_at(present.value(), "positionMs"), time->count());
+  HEARTH_TRY_VALUE(present, wanted.sign == 0 ? Json::object() : api.get(flags.path()));
+  const auto position = wanted.applied(number_at(present, "positionMs"), time->count());
   return api.send("POST", flags.path("/seek"), {{"positionMs", position}});
 }
 
@@ -163,11 +160,8 @@ Result<Json> change_volume(const ApiClient& api, const PlayFlags& flags) {
         ErrorCode::value_invalid,
         fmt::format("\"{}\" is not a valid volume: give 0 to 100, or a step like +5", flags.value)};
   }
-  auto present = wanted.sign == 0 ? Json::object() : api.get(path);
-  if (!present) {
-    return present;
-  }
-  const auto level = wanted.applied(number_at(present.value(), "volume"), size);
+  HEARTH_TRY_VALUE(present, wanted.sign == 0 ? Json::object() : api.get(path));
+  const auto level = wanted.applied(number_at(present, "volume"), size);
   return api.send("PUT", path, {{"volume", std::min<std::int64_t>(level, 100)}});
 }
 

@@ -91,28 +91,21 @@ Result<Json> approve_screen(const ApiClient& api, const ScreenFlags& flags) {
   if (flags.is_household) {
     return approve_household_tv(api, flags);
   }
-  const auto seconds = duration_seconds("--for", flags.length);
-  if (!seconds) {
-    return seconds.error();
-  }
+  HEARTH_TRY_VALUE(seconds, duration_seconds("--for", flags.length));
   return api.send("POST", "/screens",
-                  {{"code", flags.word}, {"name", flags.name}, {"expiresInS", seconds.value()}});
+                  {{"code", flags.word}, {"name", flags.name}, {"expiresInS", seconds}});
 }
 
 Result<Json> end_screens(const ApiClient& api, const ScreenFlags& flags) {
-  auto all = api.get("/screens");
-  if (!all) {
-    return all;
-  }
+  HEARTH_TRY_VALUE(all, api.get("/screens"));
   auto ended = Json::array();
-  for (const auto& screen : list_at(all.value(), "screens")) {
+  for (const auto& screen : list_at(all, "screens")) {
     const auto id = text_at(screen, "id");
-    if (id == flags.word || name_key(text_at(screen, "name")) == name_key(flags.word)) {
-      if (auto done = api.send("DELETE", "/screens/" + id); !done) {
-        return done;
-      }
-      ended.push_back(screen);
+    if (id != flags.word && name_key(text_at(screen, "name")) != name_key(flags.word)) {
+      continue;
     }
+    HEARTH_TRY(api.send("DELETE", "/screens/" + id));
+    ended.push_back(screen);
   }
   if (ended.empty()) {
     return Error{ErrorCode::not_found, "no screen has this name or id: see `hearth screen ls`"};

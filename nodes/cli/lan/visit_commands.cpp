@@ -61,27 +61,18 @@ LanLines end_lines(const Json& visit) {
 }
 
 Result<Json> start_visit(const ApiClient& api, const VisitFlags& flags) {
-  const auto seconds = duration_seconds("--for", flags.length);
-  if (!seconds) {
-    return seconds.error();
-  }
-  auto homes = flags.folders.empty() ? Json::object() : api.get("/homes");
-  if (!homes) {
-    return homes;
-  }
+  HEARTH_TRY_VALUE(seconds, duration_seconds("--for", flags.length));
+  HEARTH_TRY_VALUE(homes, flags.folders.empty() ? Json::object() : api.get("/homes"));
   auto folders = Json::array();
   for (const auto& typed : flags.folders) {
-    const auto found = locate_folder(api, list_at(homes.value(), "homes"), typed);
-    if (!found) {
-      return found.error();
-    }
-    const auto& [home, item] = found.value();
+    HEARTH_TRY_VALUE(found, locate_folder(api, list_at(homes, "homes"), typed));
+    const auto& [home, item] = found;
     folders.push_back(item.empty() ? home : fmt::format("{}:{}", home, item));
   }
   return api.send("POST", "/visit",
                   {{"folders", folders},
                    {"everything", flags.has_everything},
-                   {"seconds", seconds.value()},
+                   {"seconds", seconds},
                    {"interface", flags.interface},
                    {"name", flags.name},
                    {"allow", flags.devices}});

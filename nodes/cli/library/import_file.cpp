@@ -190,12 +190,8 @@ class PieceSender {
 }  // namespace
 
 Result<std::string> read_import_file(const std::string& file) {
-  const auto bytes = read_file(file, import_file_bytes_max);
-  if (!bytes) {
-    return bytes.error();
-  }
-  const std::string_view content(reinterpret_cast<const char*>(bytes.value().data()),
-                                 bytes.value().size());
+  HEARTH_TRY_VALUE(bytes, read_file(file, import_file_bytes_max));
+  const std::string_view content(reinterpret_cast<const char*>(bytes.data()), bytes.size());
   if (moving::is_itunes_library(content)) {
     auto converted = moving::convert_itunes_library(content);
     return converted ? std::move(converted)
@@ -220,14 +216,12 @@ Result<std::string> read_import_database(const std::string& path, const std::str
   const auto real = std::filesystem::canonical(path, unresolved);
   // The copy may take gigabytes, and /tmp is often in memory.
   const char* scratch = std::getenv("TMPDIR");
-  const auto exported = moving::export_database(unresolved ? std::filesystem::path(path) : real,
-                                                scratch != nullptr ? scratch : "/var/tmp");
-  if (!exported) {
-    return exported.error();
-  }
+  HEARTH_TRY_VALUE(exported,
+                   moving::export_database(unresolved ? std::filesystem::path(path) : real,
+                                           scratch != nullptr ? scratch : "/var/tmp"));
   std::vector<std::string> names;
   std::string_view chosen;
-  for (JsonChildren all(member_text(exported.value(), "users")); const auto each = all.next();) {
+  for (JsonChildren all(member_text(exported, "users")); const auto each = all.next();) {
     const auto name = string_in(member_text(each->value, "name"));
     if (name == user || user.empty()) {
       chosen = each->value;
@@ -251,14 +245,12 @@ Result<ImportCounts> send_in_pieces(std::string_view text,
                                     const std::function<Result<void>(const Json&)>& send) {
   const ImportMembers file(text);
   auto counts = count_import(file);
-  if (!counts) {
-    return counts;
-  }
+  HEARTH_TRY(counts);
   const bool fits_a_request =
       text.size() <= import_run_bytes_max && counts.value().items <= home::playlist_items_max;
-  const auto sent =
-      fits_a_request ? send(input::json_or_null<Json>(text)) : PieceSender(file, send).send_all();
-  return sent ? counts : sent.error();
+  HEARTH_TRY(fits_a_request ? send(input::json_or_null<Json>(text))
+                            : PieceSender(file, send).send_all());
+  return counts;
 }
 
 }  // namespace hearth::cli

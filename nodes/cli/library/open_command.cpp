@@ -15,9 +15,7 @@ namespace hearth::cli {
 Result<void> open_page(const Connection& connection, const OpenOptions& options,
                        const Environment& environment) {
   // This checks address and token, and needs no home or directory.
-  if (const auto answer = ApiClient{connection}.get("/openapi.json"); !answer) {
-    return answer.error();
-  }
+  HEARTH_TRY(ApiClient{connection}.get("/openapi.json"));
   const auto link = fmt::format("{}/login?token={}{}", connection.gateway,
                                 percent_encoded(connection.token), options.fragment);
   bool opened = false;

@@ -90,20 +90,14 @@ std::string path_in_words(const Json& path) {
 }
 
 Result<void> show_paths(const ApiClient& api, const LibraryOptions& options) {
-  const auto answer = api.get("/homes");
-  if (!answer) {
-    return answer.error();
-  }
-  const auto homes = list_at(answer.value(), "homes");
+  HEARTH_TRY_VALUE(answer, api.get("/homes"));
+  const auto homes = list_at(answer, "homes");
   const bool wants_all = options.home.empty() && !homes.empty();
-  const auto chosen = wants_all ? Result(std::string()) : choose_home(homes, options.home);
-  if (!chosen) {
-    return chosen.error();
-  }
+  HEARTH_TRY_VALUE(chosen, wants_all ? Result(std::string()) : choose_home(homes, options.home));
   auto paths = Json::array();
   Result<void> outcome;
   for (const auto& home : homes) {
-    if (!wants_all && text_at(home, "id") != chosen.value()) {
+    if (!wants_all && text_at(home, "id") != chosen) {
       continue;
     }
     const auto path = ask_path(api, home);

@@ -18,20 +18,15 @@ namespace hearth::cli {
 namespace {
 
 Result<void> print_changed(const LibraryOptions& options, const Result<Json>& item) {
-  if (!item) {
-    return item.error();
-  }
+  HEARTH_TRY(item);
   print_item(options, item.value());
   return {};
 }
 
 Result<Json> find_playlist(const ApiClient& api, const std::string& base,
                            const std::string& typed) {
-  const auto page = all_pages(api, base + "/views/playlists", "");
-  if (!page) {
-    return page.error();
-  }
-  const auto all = list_at(page.value(), "items").get<std::vector<Json>>();
+  HEARTH_TRY_VALUE(page, all_pages(api, base + "/views/playlists", ""));
+  const auto all = list_at(page, "items").get<std::vector<Json>>();
   for (const auto* field : {"id", "title"}) {
     auto found =
         match_by_name(all, typed, [field](const Json& each) { return text_at(each, field); });
@@ -57,11 +52,8 @@ Result<Json> find_playlist(const ApiClient& api, const std::string& base,
 /// Commands find playlists by name, so no playlist but `own_id` may have it, not even a file.
 Result<void> check_name_is_free(const ApiClient& api, const std::string& base,
                                 const std::string& name, const std::string& own_id = {}) {
-  const auto page = all_pages(api, base + "/views/playlists", "");
-  if (!page) {
-    return page.error();
-  }
-  for (const auto& each : list_at(page.value(), "items")) {
+  HEARTH_TRY_VALUE(page, all_pages(api, base + "/views/playlists", ""));
+  for (const auto& each : list_at(page, "items")) {
     if (text_at(each, "id") != own_id && !each.contains("sharedBy") &&
         name_key(text_at(each, "title")) == name_key(name)) {
       return Error{ErrorCode::name_taken,
@@ -110,11 +102,8 @@ Result<Json> create_playlist(const ApiClient& api, const std::string& base,
                              const PlaylistArguments& given) {
   Json body{{"name", given.playlist}, {"items", given.items}};
   if (!given.rules_file.empty()) {
-    const auto text = input::read_text(given.rules_file, home::smart_file_bytes_max);
-    if (!text) {
-      return text.error();
-    }
-    const auto rules = home::read_smart_file(text.value());
+    HEARTH_TRY_VALUE(text, input::read_text(given.rules_file, home::smart_file_bytes_max));
+    const auto rules = home::read_smart_file(text);
     if (!rules) {
       return Error{ErrorCode::value_invalid, given.rules_file + ' ' + rules.error().detail};
     }
@@ -139,17 +128,16 @@ Result<Json> edit_playlist(const ApiClient& api, const std::string& base, const 
   switch (command) {
     case PlaylistCommand::add: return api.send("POST", path + "/items", {{"items", given.items}});
     case PlaylistCommand::remove: return remove_entries(api, base, id, given.items);
-    case PlaylistCommand::rename: {
-      const auto unique = check_name_is_free(api, base, given.new_name, id);
-      return unique ? api.send("PATCH", path, {{"name", given.new_name}}) : unique.error();
-    }
+    case PlaylistCommand::rename:
+      HEARTH_TRY(check_name_is_free(api, base, given.new_name, id));
+      return api.send("PATCH", path, {{"name", given.new_name}});
     case PlaylistCommand::share:
     case PlaylistCommand::unshare:
       return api.send("PATCH", path, {{"shared", command == PlaylistCommand::share}});
     default: break;
   }
-  const auto deleted = api.send("DELETE", path);
-  return deleted ? Result<Json>(playlist) : deleted.error();
+  HEARTH_TRY(api.send("DELETE", path));
+  return playlist;
 }
 
 }  // namespace
@@ -159,37 +147,26 @@ Result<void> run_playlist_command(const ApiClient& api, const LibraryOptions& op
   if (command == PlaylistCommand::list && given.playlist.empty()) {
     return list_library(api, options, "", false, {"playlists", "", 0});
   }
-  const auto home = choose_home(api, options.home);
-  if (!home) {
-    return home.error();
-  }
-  const auto base = "/homes/" + home.value();
+  HEARTH_TRY_VALUE(home, choose_home(api, options.home));
+  const auto base = "/homes/" + home;
   if (command == PlaylistCommand::create) {
-    if (auto unique = check_name_is_free(api, base, given.playlist); !unique) {
-      return unique;
-    }
+    HEARTH_TRY(check_name_is_free(api, base, given.playlist));
     return print_changed(options, create_playlist(api, base, given));
   }
-  const auto playlist = find_playlist(api, base, given.playlist);
-  if (!playlist) {
-    return playlist.error();
-  }
+  HEARTH_TRY_VALUE(playlist, find_playlist(api, base, given.playlist));
   if (command == PlaylistCommand::write) {
-    return export_playlist(api, options, base + "/playlists/" + text_at(playlist.value(), "id"),
+    return export_playlist(api, options, base + "/playlists/" + text_at(playlist, "id"),
                            given.file);
   }
   return command == PlaylistCommand::list
-             ? list_library(api, options, text_at(playlist.value(), "id"), false)
-             : print_changed(options, edit_playlist(api, base, playlist.value(), command, given));
+             ? list_library(api, options, text_at(playlist, "id"), false)
+             : print_changed(options, edit_playlist(api, base, playlist, command, given));
 }
 
 Result<void> set_favourite(const ApiClient& api, const LibraryOptions& options,
                            const std::string& item, bool is_favourite) {
-  const auto home = choose_home(api, options.home);
-  if (!home) {
-    return home.error();
-  }
-  const auto path = "/homes/" + home.value() + "/items/" + percent_encoded(item) + "/favourite";
+  HEARTH_TRY_VALUE(home, choose_home(api, options.home));
+  const auto path = "/homes/" + home + "/items/" + percent_encoded(item) + "/favourite";
   return print_changed(options, api.send(is_favourite ? "PUT" : "DELETE", path));
 }
 

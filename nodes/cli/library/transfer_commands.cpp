@@ -51,8 +51,8 @@ Result<void> write_out(const LibraryOptions& options, const std::string& file,
 }
 
 Result<std::string> personal_path(const ApiClient& api, const LibraryOptions& options) {
-  const auto home = choose_home(api, options.home);
-  return home ? Result<std::string>("/homes/" + home.value() + "/personal") : home.error();
+  HEARTH_TRY_VALUE(home, choose_home(api, options.home));
+  return "/homes/" + home + "/personal";
 }
 
 std::string summary_of(std::size_t playlists, std::size_t marks) {
@@ -177,17 +177,15 @@ Result<std::string> read_server(const ImportWish& wish, std::vector<std::string>
   Json file{{"playlists", Json::array()}, {"marks", Json::array()}};
   std::string cursor;
   do {
-    auto part = moving::export_subsonic({wish.server, wish.user, wish.password}, cursor, ask);
-    if (!part) {
-      return part.error();
-    }
+    HEARTH_TRY_VALUE(part,
+                     moving::export_subsonic({wish.server, wish.user, wish.password}, cursor, ask));
     for (const auto* name : {"playlists", "marks"}) {
-      file[name].insert(file[name].end(), part.value()[name].begin(), part.value()[name].end());
+      file[name].insert(file[name].end(), part[name].begin(), part[name].end());
     }
-    for (const auto& note : part.value()["notes"]) {
+    for (const auto& note : part["notes"]) {
       notes.push_back(note.get<std::string>());
     }
-    cursor = text_at(part.value(), "next");
+    cursor = text_at(part, "next");
   } while (!cursor.empty());
   return input::dump_json(file);
 }
@@ -211,31 +209,25 @@ Result<ImportCounts> send_import(const ApiClient& api, const std::string& path,
       fmt::format("{}{}?preview={}{}{}", path, wish.reads_nfo ? "/nfo" : "", wish.is_preview,
                   wish.person.empty() ? "" : "&person=", percent_encoded(wish.person));
   const auto send = [&](const Json& piece) -> Result<void> {
-    const auto answer = api.send("POST", route, piece);
-    if (!answer) {
-      return answer.error();
-    }
-    report.add(answer.value());
+    HEARTH_TRY_VALUE(answer, api.send("POST", route, piece));
+    report.add(answer);
     return {};
   };
   if (!wish.reads_nfo) {
     return send_in_pieces(text, send);
   }
-  const auto sent = send({});
-  return sent ? Result<ImportCounts>(ImportCounts{}) : sent.error();
+  HEARTH_TRY(send({}));
+  return ImportCounts{};
 }
 
 }  // namespace
 
 Result<void> export_playlist(const ApiClient& api, const LibraryOptions& options,
                              const std::string& path, const std::string& file) {
-  const auto exported = api.get(path + "/export");
-  if (!exported) {
-    return exported.error();
-  }
+  HEARTH_TRY_VALUE(exported, api.get(path + "/export"));
   return write_out(options, file,
-                   options.json ? escape_json_controls(input::dump_json(exported.value())) + '\n'
-                                : text_at(exported.value(), "m3u"));
+                   options.json ? escape_json_controls(input::dump_json(exported)) + '\n'
+                                : text_at(exported, "m3u"));
 }
 
 Result<void> export_personal(const ApiClient& api, const LibraryOptions& options,
@@ -261,16 +253,10 @@ Error missing_import_source() {
 
 Result<void> import_personal(const ApiClient& api, const LibraryOptions& options,
                              const ImportWish& wish) {
-  const auto path = personal_path(api, options);
-  if (!path) {
-    return path.error();
-  }
+  HEARTH_TRY_VALUE(path, personal_path(api, options));
   ImportReport report;
-  const auto text = read_source(wish, report.notes);
-  if (!text) {
-    return text.error();
-  }
-  const auto sent = send_import(api, path.value(), wish, text.value(), report);
+  HEARTH_TRY_VALUE(text, read_source(wish, report.notes));
+  const auto sent = send_import(api, path, wish, text, report);
   if (!sent) {
     const bool is_partial = report.has_begun && !wish.is_preview;
     return Error{

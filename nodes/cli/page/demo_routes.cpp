@@ -19,24 +19,18 @@ namespace fs = std::filesystem;
 constexpr Millis supervisor_patience{5000};
 
 Result<Json> ask_supervisor(const fs::path& data, const Json& order) {
-  const auto text =
-      give_order(data / up::order_socket_name, input::dump_json(order), supervisor_patience);
-  if (!text) {
-    return text.error();
-  }
-  auto answer = input::json_or_null<Json>(text.value());
+  HEARTH_TRY_VALUE(
+      text, give_order(data / up::order_socket_name, input::dump_json(order), supervisor_patience));
+  auto answer = input::json_or_null<Json>(text);
   const auto refusal = text_at(answer, "error");
   return refusal.empty() ? Result<Json>(std::move(answer)) : Error{ErrorCode::not_found, refusal};
 }
 
 /// The directories, super-peers and edges, as the supervisor lists them.
 Result<Json> demo_servers(const fs::path& data) {
-  const auto status = ask_supervisor(data, {{"order", "status"}});
-  if (!status) {
-    return status.error();
-  }
+  HEARTH_TRY_VALUE(status, ask_supervisor(data, {{"order", "status"}}));
   auto servers = Json::array();
-  for (const auto& process : list_at(status.value(), "processes")) {
+  for (const auto& process : list_at(status, "processes")) {
     const auto role = text_at(process, "role");
     if (role == "directory" || role == "super-peer" || role == "edge") {
       servers.push_back(process);
@@ -46,12 +40,9 @@ Result<Json> demo_servers(const fs::path& data) {
 }
 
 Result<Json> order_server(const fs::path& data, const std::string& name, Json order) {
-  const auto servers = demo_servers(data);
-  if (!servers) {
-    return servers.error();
-  }
+  HEARTH_TRY_VALUE(servers, demo_servers(data));
   const auto is_named = [&name](const Json& each) { return text_at(each, "name") == name; };
-  if (std::none_of(servers.value().begin(), servers.value().end(), is_named)) {
+  if (std::none_of(servers.begin(), servers.end(), is_named)) {
     return Error{ErrorCode::not_found, "the demo has no such server: reload the page"};
   }
   order["process"] = name;
@@ -87,10 +78,9 @@ Result<Json> window_link(const Connection& home, const std::string& kind) {
     return Json{{"url", home.gateway + "/login?token=" + percent_encoded(home.token)}};
   }
   if (kind == "phone") {
-    const auto id = choose_home(api, "");
-    return id ? api.send("POST", "/homes/" + id.value() + "/logins/invitations",
-                         {{"lan", true}, {"owner", true}})
-              : id.error();
+    HEARTH_TRY_VALUE(id, choose_home(api, ""));
+    return api.send("POST", "/homes/" + id + "/logins/invitations",
+                    {{"lan", true}, {"owner", true}});
   }
   if (kind != "tv") {
     return Error{ErrorCode::not_found, "a window is a player, a phone or a tv"};

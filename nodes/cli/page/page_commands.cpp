@@ -39,18 +39,12 @@ struct ClusterPageFlags {
 
 Result<std::vector<std::filesystem::path>> directories_to_ask(const std::string& data) {
   if (data.empty()) {
-    const auto client = ClusterClient::find({});
-    if (!client) {
-      return client.error();
-    }
-    return client.value().folders();
+    HEARTH_TRY_VALUE(client, ClusterClient::find({}));
+    return client.folders();
   }
-  const auto nodes = find_local_nodes(data);
-  if (!nodes) {
-    return nodes.error();
-  }
+  HEARTH_TRY_VALUE(nodes, find_local_nodes(data));
   std::vector<std::filesystem::path> folders;
-  for (const auto& node : nodes.value()) {
+  for (const auto& node : nodes) {
     if (node.role == "directory") {
       folders.push_back(node.data);
     }
@@ -139,32 +133,23 @@ Error serve_cluster_page(const ClusterPageFlags& flags) {
   if (flags.is_demo && !is_there(std::filesystem::path(flags.data) / up::order_socket_name)) {
     return {ErrorCode::not_found, "that cluster takes no drills: `hearth cluster page` shows it"};
   }
-  auto directories = directories_to_ask(flags.data);
-  if (!directories) {
-    return directories.error();
-  }
-  const auto token =
-      flags.is_demo ? load_or_create_token(std::filesystem::path(flags.data) / up::page_token_file)
-                    : TokenFile{to_text(seal::random_id<NodeId>())};
-  if (!token) {
-    return token.error();
-  }
-  ClusterWatch watch(std::move(directories.value()));
-  http::Router router(token_guard(token.value().text));
+  HEARTH_TRY_VALUE(directories, directories_to_ask(flags.data));
+  HEARTH_TRY_VALUE(token, flags.is_demo ? load_or_create_token(std::filesystem::path(flags.data) /
+                                                               up::page_token_file)
+                                        : TokenFile{to_text(seal::random_id<NodeId>())});
+  ClusterWatch watch(std::move(directories));
+  http::Router router(token_guard(token.text));
   add_cluster_page_routes(router, watch, flags);
   http::EventLoop loop;
   http::ServerOptions options;
   options.port = flags.port;
   options.handler = [&router](const http::ExchangePtr& exchange) { router.handle(exchange); };
-  const auto server = http::Server::listen(loop, options);
-  if (!server) {
-    return server.error();
-  }
-  const seal::Endpoint address{options.host, server.value()->port()};
+  HEARTH_TRY_VALUE(server, http::Server::listen(loop, options));
+  const seal::Endpoint address{options.host, server->port()};
   if (flags.is_demo) {
     announce_ready(flags.ready_fd, {{address}, address});
   } else {
-    print_page_link(address.port, token.value().text,
+    print_page_link(address.port, token.text,
                     flags.no_browser);  // It forks: no thread yet.
   }
   // There is nothing to save, and a check that is under way may take seconds.
@@ -172,7 +157,7 @@ Error serve_cluster_page(const ClusterPageFlags& flags) {
     std::signal(number, [](int) { ::_exit(static_cast<int>(ExitCode::ok)); });
   }
   std::signal(SIGPIPE, SIG_IGN);
-  server.value()->serve();
+  server->serve();
   loop.start();
   watch.run();
 }

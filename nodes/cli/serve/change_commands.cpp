@@ -53,8 +53,8 @@ Result<LocalDirectory> find_directory(const std::string& data) {
 
 Result<trust::Nodes> joining_nodes(const std::string& given) {
   if (given != "-" && !given.ends_with(".toml") && !is_there(given)) {
-    const auto server = parse_admission_request(given);
-    return server ? Result(server.value().nodes()) : server.error();
+    HEARTH_TRY_VALUE(server, parse_admission_request(given));
+    return server.nodes();
   }
   auto file = trust::read_nodes_file(given == "-" ? "/dev/stdin" : given);
   if (!file || !file.value().problems.empty()) {
@@ -112,16 +112,10 @@ std::string subject_of(const trust::NamedChange& named) {
 
 Result<void> run_change(const ChangeFlags& flags) {
   auto change = flags.change;
-  const auto directory = find_directory(flags.data);
-  if (!directory) {
-    return directory.error();
-  }
+  HEARTH_TRY_VALUE(directory, find_directory(flags.data));
   if (!flags.joining.empty()) {
-    auto joining = joining_nodes(flags.joining);
-    if (!joining) {
-      return joining.error();
-    }
-    change.named.joining = std::move(joining.value());
+    HEARTH_TRY_VALUE(joining, joining_nodes(flags.joining));
+    change.named.joining = std::move(joining);
   } else if (change.named.leaving.empty()) {
     return Error{ErrorCode::value_invalid, "the name of the server is empty"};
   }
@@ -132,17 +126,17 @@ Result<void> run_change(const ChangeFlags& flags) {
   } else if (!flags.yes && !change.named.is_stolen) {  // A revocation never waits for a question.
     change.confirm = [] { return false; };
   }
-  const auto nodes = change_servers(directory.value(), change);
+  const auto nodes = change_servers(directory, change);
   if (!nodes || (change.is_dry_run && !flags.json)) {
     return nodes ? Result<void>() : nodes.error();
   }
   if (!change.is_dry_run) {
-    note_change(directory.value().data, change.named.joining.empty() ? "retire" : "admit",
+    note_change(directory.data, change.named.joining.empty() ? "retire" : "admit",
                 subject_of(change.named), flags.reason);
   }
-  print_servers(directory.value(), nodes.value(), flags.json);
+  print_servers(directory, nodes.value(), flags.json);
   if (!change.named.joining.empty()) {
-    print_dns_records(directory.value(), nodes.value());
+    print_dns_records(directory, nodes.value());
   }
   if (change.named.is_stolen) {
     write_stderr(
@@ -150,7 +144,7 @@ Result<void> run_change(const ChangeFlags& flags) {
         "(docs/operating/directories.md#a-nodes-key-was-stolen).\n");
   }
   if (!change.named.joining.empty() && servers_of({0, {}, nodes.value()}).size() > 1 &&
-      is_there(directory.value().folder / exports::saved_edge)) {
+      is_there(directory.folder / exports::saved_edge)) {
     write_stderr(
         "With several servers, the site can neither get nor renew its certificate by itself. Give "
         "each server one of yours, or the link of `hearth invite` stops opening "

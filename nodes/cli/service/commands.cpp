@@ -151,16 +151,12 @@ Result<void> write_dns_files(const std::filesystem::path& out, const DnsPlan& pl
   std::error_code error;
   std::filesystem::create_directories(out / "zones", error);
   const auto zone = out / "zones" / plan.domain;
-  const auto before = is_there(zone) ? read_text_file(zone, 1U << 24U) : std::string();
-  if (!before) {
-    return before.error();
-  }
+  HEARTH_TRY_VALUE(before, is_there(zone) ? read_text_file(zone, 1U << 24U) : std::string());
   // The records of somebody else's zone would clash with ours.
-  const bool is_ours = before.value().find("`hearth dns generate`") != std::string::npos;
+  const bool is_ours = before.find("`hearth dns generate`") != std::string::npos;
   const auto done =
       error ? file_error(error.value(), out / "zones", "cannot make")
-            : write_file(zone, gdnsd_zone(plan) + (is_ours ? added_records(before.value()) : ""),
-                         0644);
+            : write_file(zone, gdnsd_zone(plan) + (is_ours ? added_records(before) : ""), 0644);
   return done ? write_file(out / "config", gdnsd_config(plan), 0644) : done;
 }
 

@@ -32,11 +32,8 @@ struct StressFlags {
 };
 
 Result<Millis> typed_span(const std::string& flag, const std::string& text) {
-  const auto seconds = duration_seconds(flag, text);
-  if (!seconds) {
-    return seconds.error();
-  }
-  const Millis span(seconds.value() * 1000);
+  HEARTH_TRY_VALUE(seconds, duration_seconds(flag, text));
+  const Millis span(seconds * 1000);
   if (span > stress_duration_max) {
     return Error{ErrorCode::value_invalid, flag + " must be at most 30d"};
   }

@@ -33,12 +33,9 @@ Result<fs::path> find_up_folder(const std::string& data) {
                              "with --join INVITATION",
                              data)};
   }
-  const auto directories = running_nodes("directory");
-  if (!directories) {
-    return directories.error();
-  }
+  HEARTH_TRY_VALUE(directories, running_nodes("directory"));
   std::set<std::string> folders;
-  for (const auto& directory : directories.value()) {
+  for (const auto& directory : directories) {
     if (is_running_up(directory.data.parent_path())) {
       folders.insert(directory.data.parent_path().string());
     }
@@ -91,26 +88,19 @@ Result<stress::Target> target_of_invitation(const std::string& join) {
 Result<stress::Target> find_stress_target(const StressTargetFlags& flags) {
   std::vector<std::string> urls;
   for (const auto& typed : flags.metrics) {
-    auto url = stress::metrics_url(typed);
-    if (!url) {
-      return url.error();
-    }
-    urls.push_back(std::move(url.value()));
+    HEARTH_TRY_VALUE(url, stress::metrics_url(typed));
+    urls.push_back(std::move(url));
   }
   auto target = flags.join.empty() ? target_of_up(flags.data) : target_of_invitation(flags.join);
-  if (!target) {
-    return target;
-  }
+  HEARTH_TRY(target);
   if (!urls.empty()) {
     target.value().metrics_urls = std::move(urls);
   }
   const auto name = cluster_name_of(fingerprint_of(target.value().cluster.cluster.roots));
-  auto state = absolute_path(flags.state.empty() ? user_folder(UserFolder::data) / "stress" / name
-                                                 : fs::path(flags.state));
-  if (!state) {
-    return state.error();
-  }
-  target.value().state = std::move(state.value());
+  HEARTH_TRY_VALUE(
+      state, absolute_path(flags.state.empty() ? user_folder(UserFolder::data) / "stress" / name
+                                               : fs::path(flags.state)));
+  target.value().state = std::move(state);
   return target;
 }
 

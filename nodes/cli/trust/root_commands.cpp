@@ -183,12 +183,10 @@ Result<void> replace_root(const RootFlags& flags) {
 
 Result<void> show_roots(const RootFlags& flags) {
   const auto is_bare_folder = !flags.data.empty() && !role_of_folder(flags.data);
-  const auto known = newest_list_at(
-      is_bare_folder ? (fs::path(flags.data) / "node_list").string() : flags.data, "");
-  if (!known) {
-    return known.error();
-  }
-  const auto& [cluster, list] = known.value();
+  HEARTH_TRY_VALUE(
+      known, newest_list_at(
+                 is_bare_folder ? (fs::path(flags.data) / "node_list").string() : flags.data, ""));
+  const auto& [cluster, list] = known;
   const auto history = seal::root_history(list.bytes, cluster.roots);
   const auto fingerprint = fingerprint_in_force(list.bytes, cluster);
   const auto census = census_in(flags.data);

@@ -41,16 +41,15 @@ Result<void> make_sample_library(const std::filesystem::path& folder) {
   auto environment = sandbox::own_environment();
   std::erase_if(environment, [](const std::string& each) { return each.starts_with("FFMPEG="); });
   environment.push_back("FFMPEG=" + ffmpeg);
-  const auto script = sandbox::ChildProcess::spawn(
-      {bash, "-c", std::string(embedded_file("sample_library.sh")), "sample_library.sh", partial},
-      {.errors = STDERR_FILENO}, std::move(environment), sandbox::ChildSignals::shared);
-  if (!script) {
-    return script.error();
-  }
-  for (pollfd ended{script.value()->descriptor(), POLLIN, 0}; !script.value()->exit_status();) {
+  HEARTH_TRY_VALUE(script, sandbox::ChildProcess::spawn(
+                               {bash, "-c", std::string(embedded_file("sample_library.sh")),
+                                "sample_library.sh", partial},
+                               {.errors = STDERR_FILENO}, std::move(environment),
+                               sandbox::ChildSignals::shared));
+  for (pollfd ended{script->descriptor(), POLLIN, 0}; !script->exit_status();) {
     ::poll(&ended, 1, -1);
   }
-  if (script.value()->exit_status() == 0) {
+  if (script->exit_status() == 0) {
     std::filesystem::rename(partial, folder, failed);
   }
   if (!is_there(folder)) {

@@ -258,17 +258,13 @@ Result<ChangePlan> plan_change(const NamedChange& change, const ClusterFacts& fa
   const auto directory = std::ranges::find_if(change.joining, is_directory);
   plan.joins = directory == change.joining.end() ? NodeId{} : directory->id();
   if (!change.leaving.empty()) {
-    if (const auto found = find_leaving(change, facts, plan); !found) {
-      return found.error();
-    }
+    HEARTH_TRY(find_leaving(change, facts, plan));
   }
   plan.after = without(plan.before, plan.leaving);
   if (facts.has_servers) {
     plan.after = without_former_super_peer(plan.after, change.joining);
   }
-  if (const auto added = add_joining(change, facts, plan); !added) {
-    return added.error();
-  }
+  HEARTH_TRY(add_joining(change, facts, plan));
   // The new directory cannot be listed beside an old one that has its address.
   const bool leaves_first =
       change.is_stolen || !without(plan.after, interim_nodes(plan.before, plan.after)).empty();
@@ -276,9 +272,7 @@ Result<ChangePlan> plan_change(const NamedChange& change, const ClusterFacts& fa
   const bool is_new = !plan.joins.is_zero() && facts.newest.list.find(plan.joins) == nullptr &&
                       !raft_members(facts.surveys).contains(plan.joins);
   if (!change.is_stolen && (is_new || !plan.leaves.is_zero())) {
-    if (const auto safe = check_quorum(plan, facts.surveys, leaves_first); !safe) {
-      return safe.error();
-    }
+    HEARTH_TRY(check_quorum(plan, facts.surveys, leaves_first));
   }
   plan.is_running_voter = is_running_voter(facts.surveys, plan.leaves);
   plan.loses_quorum = leaves_first && std::ranges::any_of(facts.surveys, [&](const auto& survey) {

@@ -28,35 +28,27 @@ Result<ChangeSigner> ChangeSigner::with_key(const LocalDirectory& directory,
                              "root-1.key or root-2.key with --root, or use --offline FILE",
                              directory.folder.string())};
   }
-  auto key = trust::load_root(root.empty() ? at_hand.front().string() : root, directory.cluster,
-                              newest.bytes);
-  if (!key) {
-    return key.error();
-  }
+  HEARTH_TRY_VALUE(key, trust::load_root(root.empty() ? at_hand.front().string() : root,
+                                         directory.cluster, newest.bytes));
   ChangeSigner signer;
-  signer.root_ = std::move(key.value());
+  signer.root_ = std::move(key);
   return signer;
 }
 
 Result<ChangeSigner> ChangeSigner::with_request(const LocalDirectory& directory,
                                                 const std::string& file, const SignedList& newest,
                                                 const trust::ChangePlan& plan) {
-  const auto request = trust::read_signing_request(file, directory.cluster);
-  if (!request) {
-    return request.error();
-  }
-  if (!request.value() && is_there(file)) {
+  HEARTH_TRY_VALUE(request, trust::read_signing_request(file, directory.cluster));
+  if (!request && is_there(file)) {
     return Error{ErrorCode::already_exists,
                  fmt::format("{} is no signing request: give --offline a new file's name", file)};
   }
   ChangeSigner signer;
-  signer.lists_ = request.value() ? request.value()->lists : std::vector<SignedList>();
+  signer.lists_ = request ? request->lists : std::vector<SignedList>();
   if (signer.sign(newest, plan.after)) {
     return signer;
   }
-  if (const auto written = trust::write_signing_request(file, {newest, plan.after}); !written) {
-    return written.error();
-  }
+  HEARTH_TRY(trust::write_signing_request(file, {newest, plan.after}));
   const auto* why = signer.lists_.empty() ? "" : "the signature fits no longer, and ";
   if (!std::ranges::all_of(signer.lists_, is_in_date)) {
     why = "the signed list is out of date here, so check the offline machine's clock. ";

@@ -74,9 +74,8 @@ Result<void> issue_edge_permit(const std::filesystem::path& issuer, const NodeId
                              "this on a server, and name its folder with --data",
                              issuer.string())};
   }
-  const auto keys = load_identity(issuer / "identity");
-  return keys ? write_file(out, seal::sign_edge_permit(edge, service, keys.value()), 0644)
-              : keys.error();
+  HEARTH_TRY_VALUE(keys, load_identity(issuer / "identity"));
+  return write_file(out, seal::sign_edge_permit(edge, service, keys), 0644);
 }
 
 std::string dns_record(std::string_view name, std::string_view host) {

@@ -92,11 +92,8 @@ Result<std::vector<fleet::KnownEdge>> choose_edges(const fleet::KnownEdges& know
                                                    const EdgeChoice& choice) {
   std::vector<fleet::KnownEdge> chosen;
   for (const auto& id : choice.kept) {
-    const auto edge = find_known_edge(known, id);
-    if (!edge) {
-      return edge.error();
-    }
-    chosen.push_back(edge.value());
+    HEARTH_TRY_VALUE(edge, find_known_edge(known, id));
+    chosen.push_back(edge);
   }
   for (const auto& each : known.edges) {
     if (!needs_new_permit(each, staying)) {

@@ -17,11 +17,8 @@ namespace {
 
 Result<void> load_present_keys(const RootOrder& order, RootPlan& plan) {
   for (const auto& path : {order.removed, order.kept}) {
-    auto key = load_root(path, plan.cluster, plan.newest.bytes);
-    if (!key) {
-      return key.error();
-    }
-    plan.present.push_back(std::move(key.value()));
+    HEARTH_TRY_VALUE(key, load_root(path, plan.cluster, plan.newest.bytes));
+    plan.present.push_back(std::move(key));
   }
   if (plan.present.front().keys == plan.present.back().keys) {
     return Error{ErrorCode::value_invalid,

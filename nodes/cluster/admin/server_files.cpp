@@ -118,27 +118,20 @@ Result<void> save_server_files(store::ObjectStore& folder, const ServerFiles& fi
 
 Result<SavedFiles> load_server_files(store::ObjectStore& folder, const seal::NodeList& list,
                                      const seal::Identity& key, const seal::Endpoint& address) {
-  auto objects = store::list_all(folder, server_object_prefix, {});
-  if (!objects) {
-    return objects.error();
-  }
+  HEARTH_TRY_VALUE(objects, store::list_all(folder, server_object_prefix, {}));
   std::map<std::string, bool> is_at_address;  // By object, for the listed servers.
   for (const auto& server : servers_of(list)) {
     is_at_address[file_name(server_header(server.id(), {}))] = server.address == address;
   }
-  std::erase_if(objects.value(),
-                [&](const auto& object) { return !is_at_address.contains(object.key); });
-  auto stored = read_headers(folder, objects.value(), list, key.keys.exchange);
-  if (!stored) {
-    return stored.error();
-  }
+  std::erase_if(objects, [&](const auto& object) { return !is_at_address.contains(object.key); });
+  HEARTH_TRY_VALUE(stored, read_headers(folder, objects, list, key.keys.exchange));
   const auto rank = [&is_at_address](const StoredFile& file) {
     return std::pair(is_at_address.at(file_name(file.header)), file.header.time);
   };
-  auto& candidates = stored.value().files;
+  auto& candidates = stored.files;
   std::sort(candidates.begin(), candidates.end(),
             [&rank](const auto& one, const auto& other) { return rank(one) > rank(other); });
-  SavedFiles saved{{}, std::move(stored.value().bad)};
+  SavedFiles saved{{}, std::move(stored.bad)};
   for (const auto& file : candidates) {
     auto files = open_server_files(folder, file, key);
     if (!files && is_outage(files.error())) {
@@ -161,10 +154,7 @@ Result<void> restore_server_files(const fs::path& server, const ServerFiles& fil
     if (name == saved_cluster || is_there(server / name)) {
       continue;
     }
-    if (auto written = write_file(server / name, content, name == saved_invitation ? 0600 : 0644);
-        !written) {
-      return written;
-    }
+    HEARTH_TRY(write_file(server / name, content, name == saved_invitation ? 0600 : 0644));
   }
   return {};
 }

@@ -22,12 +22,9 @@ Result<std::optional<SigningRequest>> read_signing_request(const std::filesystem
   if (!std::filesystem::is_regular_file(path, ignored)) {
     return std::optional<SigningRequest>();  // A pipe can be read only once.
   }
-  const auto text = read_text_file(path, request_bytes_max);
-  if (!text) {
-    return text.error();
-  }
+  HEARTH_TRY_VALUE(text, read_text_file(path, request_bytes_max));
   std::vector<SignedList> lists;
-  std::istringstream lines(text.value());
+  std::istringstream lines(text);
   for (std::string line; std::getline(lines, line);) {
     if (!line.starts_with(list_prefix)) {
       continue;

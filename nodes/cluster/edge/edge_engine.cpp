@@ -21,11 +21,8 @@ class EdgeEngine::Rules final : public MachineRules<Rules, EdgeEngineMachine> {
 
   Result<void> start(std::vector<UniqueFd> listeners, const SpliceEngineOptions& options) {
     checks_.open(listeners);
-    auto started = SpliceThread::start(std::move(listeners), options, *this);
-    if (!started) {
-      return started.error();
-    }
-    thread_ = std::move(started.value());
+    HEARTH_TRY_VALUE(started, SpliceThread::start(std::move(listeners), options, *this));
+    thread_ = std::move(started);
     return {};
   }
 
@@ -125,9 +122,7 @@ Result<std::unique_ptr<EdgeEngine>> EdgeEngine::start(std::vector<UniqueFd> list
   limits.pending = std::min(limits.pending, limits.browsers / 2);
   EdgeEngineMachine machine(std::move(domain), limits, ports.site);
   auto rules = std::make_unique<Rules>(std::move(machine), std::move(ports));
-  if (auto started = rules->start(std::move(listeners), options); !started) {
-    return started.error();
-  }
+  HEARTH_TRY(rules->start(std::move(listeners), options));
   return std::unique_ptr<EdgeEngine>(new EdgeEngine(std::move(rules)));
 }
 

@@ -82,17 +82,13 @@ Result<std::shared_ptr<EventDump>> EventDump::open(NodeProcess& process, const N
     return Error{ErrorCode::value_invalid, "a server needs a store: set `store.location`"};
   }
   const auto folder = process.data() / socket_folder;
-  if (const auto made = make_folder(folder); !made) {
-    return made.error();
-  }
+  HEARTH_TRY(make_folder(folder));
   auto dump = std::make_shared<EventDump>(process, options, role);
   const auto obey = [&self = *dump](std::uint64_t, std::string_view order) {
     return Result<std::optional<std::string>>(std::optional(self.obey(order)));
   };
   auto desk = OrderDesk::serve(folder, {obey, [](const Error& why) { return why.detail; }});
-  if (!desk) {
-    return desk.error();
-  }
+  HEARTH_TRY(desk);
   dump->desk_ = std::move(desk.value());
   process.watch(dump);
   logs::listen([&self = *dump](logs::Level level, std::string_view name,
@@ -271,12 +267,9 @@ Result<std::string> ask_event_store(const std::filesystem::path& data) {
 }
 
 Result<void> ask_event_flush(const std::filesystem::path& data) {
-  const auto answer =
-      give_order(data / socket_folder / OrderDesk::socket_name, "flush", 2 * order_flush_patience);
-  if (!answer) {
-    return answer.error();
-  }
-  return answer.value() == "shipped"
+  HEARTH_TRY_VALUE(answer, give_order(data / socket_folder / OrderDesk::socket_name, "flush",
+                                      2 * order_flush_patience));
+  return answer == "shipped"
              ? Result<void>()
              : Error{ErrorCode::store_unavailable, "its store has not taken all of its events"};
 }

@@ -19,6 +19,16 @@ constexpr Millis expiry_period = std::chrono::hours(1);
 /// So few in a round that a put does not wait long behind them.
 constexpr std::size_t removals_per_round = 32;
 
+/// Returns false for an object that is no batch of events, and leaves it.
+Result<bool> remove_if_batch(store::ObjectStore& store, const std::string& key,
+                             const store::Call& call) {
+  if (!name_in(key)) {
+    return false;
+  }
+  HEARTH_TRY(store.remove(key, call));
+  return true;
+}
+
 }  // namespace
 
 Result<std::size_t> remove_expired(store::ObjectStore& store, const std::string& first_day,
@@ -27,23 +37,15 @@ Result<std::size_t> remove_expired(store::ObjectStore& store, const std::string&
   std::size_t removed = 0;
   store::ListQuery query{std::string(key_prefix), {}, limit};
   do {
-    const auto page = store.list(query, call);
-    if (!page) {
-      return page.error();
-    }
-    for (const auto& object : page.value().objects) {
+    HEARTH_TRY_VALUE(page, store.list(query, call));
+    for (const auto& object : page.objects) {
       if (object.key >= first_kept || removed == limit) {
         return removed;
       }
-      if (!name_in(object.key)) {
-        continue;
-      }
-      if (const auto done = store.remove(object.key, call); !done) {
-        return done.error();
-      }
-      ++removed;
+      HEARTH_TRY_VALUE(was_batch, remove_if_batch(store, object.key, call));
+      removed += was_batch ? 1 : 0;
     }
-    query.cursor = page.value().next;
+    query.cursor = page.next;
   } while (!query.cursor.empty());
   return removed;
 }

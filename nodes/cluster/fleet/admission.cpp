@@ -136,10 +136,7 @@ Result<std::vector<NodeActor>> admission_actors(NodeProcess& process,
     return std::vector<NodeActor>();
   }
   const auto watch = std::make_shared<TokenWatch>(options.tokens);
-  auto keys = read_join_tokens(options.tokens);
-  if (!keys) {
-    return keys.error();
-  }
+  HEARTH_TRY_VALUE(keys, read_join_tokens(options.tokens));
   // Without it, as on a full disk, the next signature only makes the members join again.
   static_cast<void>(write_file(mark, std::string_view(), 0644));
   process.watch(watch);
@@ -148,7 +145,7 @@ Result<std::vector<NodeActor>> admission_actors(NodeProcess& process,
       fleet::FleetMachine::Config{process.identity(),
                                   process.roots(),
                                   [&process] { return process.signed_list(); },
-                                  {std::move(keys.value())},
+                                  {std::move(keys)},
                                   options.strike_after,
                                   load_owed_proofs(process.data()),
                                   [&process] { return fails_overload_check(process); }});

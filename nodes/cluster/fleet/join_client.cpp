@@ -186,11 +186,8 @@ Result<fleet::Joined> JoinClient::request(fleet::Action action, const seal::Node
                             .data = options_.data,
                             .service = options_.service};
   if (action != fleet::Action::remove_super_peer) {
-    const auto token = first_token(options_.tokens);
-    if (!token) {
-      return token.error();
-    }
-    change.token_proof = seal::prove_token(token.value(), client.id);
+    HEARTH_TRY_VALUE(token, first_token(options_.tokens));
+    change.token_proof = seal::prove_token(token, client.id);
   }
   const auto roots = seal::root_history(known_.bytes, cluster_.roots).back();
   auto joined = run_request(client, {client.id, roots, asked, std::move(change)}, stop);
@@ -198,13 +195,9 @@ Result<fleet::Joined> JoinClient::request(fleet::Action action, const seal::Node
 }
 
 Result<void> JoinClient::ask(fleet::Action action, const std::stop_token& stop) {
-  auto joined = request(action, known_.list, stop);
-  if (!joined) {
-    return joined.error();
-  }
-  known_ = {seal::with_root_changes(joined.value().signed_list, known_.bytes),
-            std::move(joined.value().list)};
-  permit_ = std::move(joined.value().permit);
+  HEARTH_TRY_VALUE(joined, request(action, known_.list, stop));
+  known_ = {seal::with_root_changes(joined.signed_list, known_.bytes), std::move(joined.list)};
+  permit_ = std::move(joined.permit);
   return {};
 }
 

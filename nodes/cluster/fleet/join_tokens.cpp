@@ -23,13 +23,11 @@ bool is_join_token(std::string_view word) {
 }  // namespace
 
 Result<std::vector<seal::SecretKey>> read_join_tokens(const TokenSource& source) {
-  const auto content = source.file.empty() ? Result<std::string>(source.text)
-                                           : read_text_file(source.file, token_file_bytes_max);
-  if (!content) {
-    return content.error();
-  }
+  HEARTH_TRY_VALUE(content, source.file.empty()
+                                ? Result<std::string>(source.text)
+                                : read_text_file(source.file, token_file_bytes_max));
   const auto place = source.file.empty() ? join_token_variable : source.file.string();
-  const std::string_view text = content.value();
+  const std::string_view text = content;
   std::vector<seal::SecretKey> keys;
   for (auto at = text.find_first_not_of(token_separators); at != std::string_view::npos;) {
     const bool is_comment = text[at] == '#';

@@ -58,11 +58,8 @@ Result<bool> FleetMember::join() {
   if (!options_.tokens.is_set()) {
     return true;
   }
-  auto opened = JoinClient::open(node_, options_, role_);
-  if (!opened) {
-    return opened.error();
-  }
-  auto& client = client_.emplace(std::move(opened.value()));
+  HEARTH_TRY_VALUE(opened, JoinClient::open(node_, options_, role_));
+  auto& client = client_.emplace(std::move(opened));
   const auto began = std::chrono::steady_clock::now();
   for (auto joined = client.join({}); !joined; joined = client.join({})) {
     if (std::chrono::steady_clock::now() - began >= patience_with(joined.error().code)) {
@@ -75,8 +72,8 @@ Result<bool> FleetMember::join() {
   }
   // The process follows a copy: a root's new list omits every member, and such a file would end it.
   node_.node_list = node_.data / "node_list_joined";
-  const auto written = write_file(node_.node_list, client.list().bytes, 0644);
-  return written ? Result<bool>(true) : written.error();
+  HEARTH_TRY(write_file(node_.node_list, client.list().bytes, 0644));
+  return true;
 }
 
 void FleetMember::attach(NodeProcess& process, EdgeHooks edge) {

@@ -113,9 +113,9 @@ class AptPublisher {
                                 : "gpg has several such secret keys: give --key a fingerprint"};
     }
     result_.fingerprint = keys.front();
-    const auto exported = tools_.run(
-        {"gpg", "--batch", "--output", "signer.gpg", "--export", result_.fingerprint}, "gpg");
-    return exported ? Result<void>() : exported.error();
+    HEARTH_TRY(tools_.run(
+        {"gpg", "--batch", "--output", "signer.gpg", "--export", result_.fingerprint}, "gpg"));
+    return {};
   }
 
   /// Each package lies in the pool under its hash, so an object never changes.
@@ -160,16 +160,10 @@ class AptPublisher {
   }
 
   Result<void> index_new_packages() {
-    const auto files = package_files(order_.packages);
-    if (!files) {
-      return files.error();
-    }
-    for (const auto& file : files.value()) {
-      const auto package = index_package(file);
-      if (!package) {
-        return package.error();
-      }
-      result_.added.insert(result_.added.begin(), package.value());
+    HEARTH_TRY_VALUE(files, package_files(order_.packages));
+    for (const auto& file : files) {
+      HEARTH_TRY_VALUE(package, index_package(file));
+      result_.added.insert(result_.added.begin(), package);
     }
     return {};
   }
@@ -332,8 +326,8 @@ class AptPublisher {
 }  // namespace
 
 Result<Published> publish_packages(store::ObjectStore& store, const PublishOrder& order) {
-  auto folder = TemporaryFolder::create();
-  return folder ? AptPublisher(store, order, std::move(folder.value())).publish() : folder.error();
+  HEARTH_TRY_VALUE(folder, TemporaryFolder::create());
+  return AptPublisher(store, order, std::move(folder)).publish();
 }
 
 }  // namespace hearth::cli

@@ -89,9 +89,7 @@ Result<void> assign(std::vector<DnsRegion>& regions, const std::vector<std::stri
                    fmt::format("'{}' must begin with REGION=; the regions with a super-peer are:{}",
                                entry, known)};
     }
-    if (auto taken = take(*region, std::string(http::trimmed(entry.substr(equals + 1)))); !taken) {
-      return taken;
-    }
+    HEARTH_TRY(take(*region, std::string(http::trimmed(entry.substr(equals + 1)))));
   }
   return {};
 }

@@ -21,11 +21,7 @@ Result<std::string> ToolFolder::run(std::vector<std::string> command,
                  fmt::format("{} is missing: run `sudo apt install {}`", name, debian_package)};
   }
   command.insert(command.begin(), {"/usr/bin/env", "--chdir", folder_.path()});
-  const auto started = sandbox::run_program(std::move(command), sandbox::own_environment());
-  if (!started) {
-    return started.error();
-  }
-  const auto& tool = started.value();
+  HEARTH_TRY_VALUE(tool, sandbox::run_program(std::move(command), sandbox::own_environment()));
   while (!tool.wait(Millis{1000})) {
   }
   if (tool.child->exit_status() != 0) {

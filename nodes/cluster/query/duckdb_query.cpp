@@ -117,28 +117,25 @@ Result<void> run_duckdb(const DuckDbQuery& query, const std::string& outputs) {
       "CREATE TABLE query_result AS FROM query({});\n{}",
       sql_string((query.folder / "spill").string()), view_source(query), sql_string(query.sql),
       outputs);
-  if (auto written = write_file(script, text, 0600); !written) {
-    return written;
-  }
+  HEARTH_TRY(write_file(script, text, 0600));
   const UniqueFd input(::open(script.c_str(), O_RDONLY | O_CLOEXEC));
   if (!input) {
     return file_error(errno, query.folder, "open a file in");
   }
   StopSignals stop;
   // It gets none of our environment, which may hold the store's credentials.
-  const auto run = sandbox::run_program(
-      {query.program, "-batch", "-bail", "-init", "/dev/null"},
-      {"TZ=UTC", "HOME=" + query.folder.string(), "PATH=" + process_variable("PATH")}, input.get());
-  if (!run) {
-    return run.error();
-  }
-  auto status = run.value().child->exit_status();
-  for (; !status; status = run.value().child->exit_status()) {
+  HEARTH_TRY_VALUE(
+      run, sandbox::run_program(
+               {query.program, "-batch", "-bail", "-init", "/dev/null"},
+               {"TZ=UTC", "HOME=" + query.folder.string(), "PATH=" + process_variable("PATH")},
+               input.get()));
+  auto status = run.child->exit_status();
+  for (; !status; status = run.child->exit_status()) {
     if (stop.wait(exit_poll_period)) {
       return Error{ErrorCode::stopping, "the query was interrupted"};
     }
   }
-  const auto errors = sandbox::last_bytes(run.value().errors, result_bytes_max);
+  const auto errors = sandbox::last_bytes(run.errors, result_bytes_max);
   return *status == 0 ? Result<void>() : duckdb_error(query, *status, errors);
 }
 
@@ -150,12 +147,9 @@ bool is_number_type(std::string_view type) {
 
 /// The values of each line of NDJSON whose objects have `width` strings or nulls.
 Result<std::vector<ResultTable::Row>> read_rows(const fs::path& file, std::size_t width) {
-  const auto text = read_output(file);
-  if (!text) {
-    return text.error();
-  }
+  HEARTH_TRY_VALUE(text, read_output(file));
   std::vector<ResultTable::Row> rows;
-  std::istringstream lines(text.value());
+  std::istringstream lines(text);
   for (std::string line; std::getline(lines, line);) {
     const auto object = input::json_or_null<nlohmann::ordered_json>(line);
     if (!object.is_object() || object.size() != width) {

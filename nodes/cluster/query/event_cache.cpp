@@ -69,8 +69,8 @@ EventCache::EventCache(store::ObjectStore& store, const fs::path& root)
     : store_(store), folder_(root / events::hash_of_lines(store.location())) {}
 
 Result<TemporaryFolder> EventCache::make_query_folder() const {
-  const auto made = make_folder(folder_);
-  return made ? TemporaryFolder::create(folder_, query_folder_prefix) : made.error();
+  HEARTH_TRY(make_folder(folder_));
+  return TemporaryFolder::create(folder_, query_folder_prefix);
 }
 
 Result<FetchedEvents> EventCache::fetch(const std::string& first_day,
@@ -80,9 +80,7 @@ Result<FetchedEvents> EventCache::fetch(const std::string& first_day,
   if (listed && coverage_in(listed.value()).missing > 0) {
     listed = store::list_all(store_, prefix, {});  // Servers may have written during the listing.
   }
-  if (!listed) {
-    return listed.error();
-  }
+  HEARTH_TRY(listed);
   auto& objects = listed.value();
   prune(objects);
   HEARTH_TRY_VALUE(notes, events::read_store_notes(store_, {}));

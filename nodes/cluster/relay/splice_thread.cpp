@@ -40,16 +40,12 @@ Result<std::unique_ptr<SpliceThread>> SpliceThread::start(std::vector<UniqueFd> 
                                                           SpliceRules& rules) {
   const SocketSetup setup{options.buffer_bytes, options.congestion_control};
   for (const auto& listener : listeners) {
-    if (auto listening = listen_for_data(listener.get(), setup); !listening) {
-      return listening.error();
-    }
+    HEARTH_TRY(listen_for_data(listener.get(), setup));
   }
   auto state = std::make_unique<State>();
   state->queue.bell = UniqueFd(::eventfd(0, EFD_NONBLOCK | EFD_CLOEXEC));
   state->loop.emplace(std::move(listeners), options, rules, state->queue, state->counters);
-  if (auto ready = state->loop->prepare(); !ready) {
-    return ready.error();
-  }
+  HEARTH_TRY(state->loop->prepare());
   state->thread = std::thread([loop = &*state->loop] {
     block_sigpipe();
     loop->run();

@@ -67,9 +67,8 @@ Result<std::size_t> max_homes(const Settings& settings) {
 Result<relay::ShareLimits> share_limits(const Settings& settings) {
   const auto capacity = rate_limit(settings, "super-peer.bandwidth");
   const auto per_account = rate_limit(settings, "super-peer.account_bandwidth");
-  if (!capacity || !per_account) {
-    return capacity ? per_account.error() : capacity.error();
-  }
+  HEARTH_TRY(capacity);
+  HEARTH_TRY(per_account);
   return relay::ShareLimits{capacity.value(), per_account.value()};
 }
 

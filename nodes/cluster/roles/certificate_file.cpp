@@ -23,11 +23,8 @@ Result<edge::Authority> authority_in(const std::filesystem::path& path, const to
                         "move `" + std::string(key) + "` above the first [[authority]]");
     }
   }
-  if (auto checked =
-          check_toml_keys(path, node, {{"directory", text}, {"eab_kid", text}, {"eab_key", text}});
-      !checked) {
-    return checked.error();
-  }
+  HEARTH_TRY(
+      check_toml_keys(path, node, {{"directory", text}, {"eab_kid", text}, {"eab_key", text}}));
   const auto value = [&node](const char* key) {
     return (*node.as_table())[key].value_or(std::string());
   };

@@ -48,9 +48,7 @@ Result<std::shared_ptr<site::Site>> start_edge_site(
                                     .acme_thumbprint = options.site_acme_thumbprint,
                                     .acme_policy = std::move(policy),
                                     .acme_folder = process.data() / "site"});
-  if (!started) {
-    return started.error();
-  }
+  HEARTH_TRY(started);
   std::shared_ptr<site::Site> site = std::move(started.value());
   process.watch(std::make_shared<SiteHealth>(site));
   return site;

@@ -41,9 +41,8 @@ Result<EventOptions> event_options(const Settings& settings) {
       event_duration(settings, "events.retention", std::chrono::hours(24), Millis::max());
   const auto interval =
       event_duration(settings, "events.flush_interval", Millis{0}, std::chrono::hours(1));
-  if (!retention || !interval) {
-    return retention ? interval.error() : retention.error();
-  }
+  HEARTH_TRY(retention);
+  HEARTH_TRY(interval);
   const auto bytes = parse_bytes(settings.text("events.spool_size"));
   if (!bytes || *bytes < spool_bytes_least) {
     return setting_error(settings, "events.spool_size",

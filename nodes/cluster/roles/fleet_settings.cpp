@@ -62,13 +62,10 @@ Result<std::vector<seal::Endpoint>> public_endpoints(const Settings& settings,
 }
 
 Result<MemberOptions> member_options(const Settings& settings, const std::string& role) {
-  const auto time = fleet_time(settings, role + ".drain_time", std::chrono::seconds(1));
-  if (!time) {
-    return time.error();
-  }
+  HEARTH_TRY_VALUE(time, fleet_time(settings, role + ".drain_time", std::chrono::seconds(1)));
   MemberOptions options;
   options.tokens = token_source(settings, role);
-  options.drain_time = time.value();
+  options.drain_time = time;
   return options;
 }
 
@@ -114,11 +111,8 @@ void add_fleet_settings(Schema& schema, const std::string& role) {
 }
 
 Result<AdmissionOptions> admission_options(const Settings& settings) {
-  const auto time = fleet_time(settings, "directory.strike_after", strike_after_min);
-  if (!time) {
-    return time.error();
-  }
-  return AdmissionOptions{token_source(settings, "directory"), time.value()};
+  HEARTH_TRY_VALUE(time, fleet_time(settings, "directory.strike_after", strike_after_min));
+  return AdmissionOptions{token_source(settings, "directory"), time};
 }
 
 Result<MemberOptions> super_peer_member_options(const Settings& settings,

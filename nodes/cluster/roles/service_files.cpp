@@ -45,9 +45,7 @@ directory::ServiceRecord stored_service_record(const std::filesystem::path& data
 
 Result<exports::ServerFiles> agreed_server_files(const std::filesystem::path& server) {
   auto files = exports::read_server_files(server);
-  if (!files) {
-    return files;
-  }
+  HEARTH_TRY(files);
   const auto overrule = [&]<class Value>(const char* name, const char* key, const Value& agreed) {
     auto table = read_toml_file(server / name, service_record_bytes_max);
     auto* own = table ? table.value().at_path(key).template as<Value>() : nullptr;

@@ -239,9 +239,7 @@ Site::~Site() = default;
 
 Result<std::unique_ptr<Site>> Site::start(SiteOptions options) {
   auto impl = std::make_unique<Impl>(std::move(options));
-  if (auto started = impl->start(); !started) {
-    return started.error();
-  }
+  HEARTH_TRY(impl->start());
   return std::unique_ptr<Site>(new Site(std::move(impl)));
 }
 

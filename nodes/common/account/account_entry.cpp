@@ -41,21 +41,12 @@ Result<directory::EventAppended> request_account(DirectorySession& session, cons
                   : Result<directory::EventAppended>(explained(listed.error(), "own account"));
   }
   for (const auto& name : {trimmed_name(wish.name), device.name}) {
-    if (auto checked = check_new_name(name); !checked) {
-      return checked.error();
-    }
+    HEARTH_TRY(check_new_name(name));
   }
-  const auto proof = sign_up_proof(own.nodes, own.folder->path(), own.identity.id);
-  if (!proof) {
-    return proof.error();
-  }
-  const auto key = wish.hand_out_key();
-  if (!key) {
-    return key.error();
-  }
+  HEARTH_TRY_VALUE(proof, sign_up_proof(own.nodes, own.folder->path(), own.identity.id));
+  HEARTH_TRY_VALUE(key, wish.hand_out_key());
   auto made = session.ask<directory::EventAppended>(
-      client::CreateAccount{wish.name, seal::signing_key_of(key.value()), device, proof.value()},
-      patience);
+      client::CreateAccount{wish.name, seal::signing_key_of(key), device, proof}, patience);
   if (!made && !may_have_happened(made.error())) {
     wish.take_back_key();
   }
@@ -75,9 +66,7 @@ Result<Joined> pair_with_account(const Joiner& joiner, const seal::NodeList& nod
   if (account.error().code != ErrorCode::device_unknown) {
     return explained(account.error(), "pairing");
   }
-  if (auto checked = check_new_name(joiner.name); !checked) {
-    return checked.error();
-  }
+  HEARTH_TRY(check_new_name(joiner.name));
   auto end = std::chrono::steady_clock::now() + limits::pairing_life;
   PairingPorts ports;
   ports.ask = [&](const client::AccountRequest& request) {

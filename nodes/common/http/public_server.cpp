@@ -23,9 +23,7 @@ class PublicServer::Impl : public std::enable_shared_from_this<PublicServer::Imp
   }
 
   Result<std::uint16_t> listen(const std::string& host, std::uint16_t port) {
-    if (const auto bound = listener_->listen(host, port); !bound) {
-      return bound.error();
-    }
+    HEARTH_TRY(listener_->listen(host, port));
     listener_->serve([this](Transport::Socket socket) {
       boost::system::error_code ignored;
       const auto peer = socket.remote_endpoint(ignored).address().to_string();

@@ -137,9 +137,7 @@ WallTime wall_time_of(const ASN1_TIME* time) {
 Result<std::shared_ptr<const TlsCertificate>> TlsCertificate::parse(std::string_view pem) {
   const auto context = context_of(tidy_pem(pem));
   ERR_clear_error();
-  if (!context) {
-    return context.error();
-  }
+  HEARTH_TRY(context);
   return std::make_shared<const TlsCertificate>(context.value());
 }
 

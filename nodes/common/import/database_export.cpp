@@ -124,9 +124,7 @@ class DatabaseCopy {
     std::ranges::transform(copies_, std::back_inserter(streams.more), &UniqueFd::get);
     const auto child =
         sandbox::ChildProcess::spawn({companion_program("hearth-prober"), mode}, streams);
-    if (!child) {
-      return child.error();
-    }
+    HEARTH_TRY(child);  // The reader runs for as long as `child` exists.
     childs_end.reset();
     std::string text;
     std::vector<char> chunk(std::size_t{64} << 10U);

@@ -264,9 +264,7 @@ Result<std::string> convert_itunes_library(std::string_view content) {
       text, [](unsigned char c) { return c < ' ' && c != '\t' && c != '\n' && c != '\r'; }, ' ');
   PlistWalk walk;
   walk.read(std::string_view(text).substr(std::min(text.find("<plist"), text.size())));
-  if (const auto checked = walk.converter.check_size(); !checked) {
-    return checked.error();
-  }
+  HEARTH_TRY(walk.converter.check_size());
   if (!walk.has_tracks) {
     return Error{ErrorCode::value_invalid,
                  "is no library of iTunes or Apple Music: choose File, Library, Export Library"};

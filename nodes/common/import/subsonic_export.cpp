@@ -128,15 +128,12 @@ class SubsonicPart {
       : login_(login), at_(cursor), ask_(ask) {}
 
   Result<ServerJson> read() {
-    const auto done = at_.stage == greeting  ? greet()
-                      : at_.stage == songs   ? read_songs()
-                      : at_.stage == albums  ? read_albums()
-                      : at_.stage == folders ? read_folders()
-                      : at_.stage == artists ? read_artists()
-                                             : read_playlists();
-    if (!done) {
-      return done.error();
-    }
+    HEARTH_TRY(at_.stage == greeting  ? greet()
+               : at_.stage == songs   ? read_songs()
+               : at_.stage == albums  ? read_albums()
+               : at_.stage == folders ? read_folders()
+               : at_.stage == artists ? read_artists()
+                                      : read_playlists());
     if (at_.stage < finished) {
       part_["next"] = fmt::format("{} {} {} {:d} {:d} {:d}", at_.stage, at_.offset, at_.last_page,
                                   at_.sends_password, at_.has_songs, at_.has_plays);
@@ -172,15 +169,12 @@ class SubsonicPart {
   /// A refusal comes with the status 200. It sets `refusal_` to its code.
   Result<ServerJson> call(std::string_view method, const std::string& query = {}) {
     refusal_.reset();
-    const auto answer = ask_({.url = url_of(method, query),
-                              .budget = std::max(export_part_budget - elapsed(), Millis{1}),
-                              .bytes_max = export_answer_bytes_max});
-    if (!answer) {
-      return answer.error();
-    }
-    auto json = input::json_or_null<ServerJson>(answer.value().body);
+    HEARTH_TRY_VALUE(answer, ask_({.url = url_of(method, query),
+                                   .budget = std::max(export_part_budget - elapsed(), Millis{1}),
+                                   .bytes_max = export_answer_bytes_max}));
+    auto json = input::json_or_null<ServerJson>(answer.body);
     if (!member_of(json, "subsonic-response").is_object()) {
-      const auto status = answer.value().status;
+      const auto status = answer.status;
       return Error{
           ErrorCode::value_invalid,
           fmt::format("the address gives no answer of a Subsonic server (status {}): {}", status,
@@ -245,9 +239,7 @@ class SubsonicPart {
       at_.sends_password = true;
       answer = call("ping");
     }
-    if (!answer) {
-      return answer.error();
-    }
+    HEARTH_TRY(answer);
     go_to(member_of(answer.value(), "openSubsonic") == true ? songs : albums);
     return {};
   }
@@ -271,13 +263,10 @@ class SubsonicPart {
   }
 
   Result<void> read_albums() {
-    const auto answer = call(
-        "getAlbumList2",
-        fmt::format("&type=alphabeticalByName&size={}&offset={}", export_page_size, at_.offset));
-    if (!answer) {
-      return answer.error();
-    }
-    const auto page = server_list(answer.value(), "albumList2", "album");
+    HEARTH_TRY_VALUE(answer,
+                     call("getAlbumList2", fmt::format("&type=alphabeticalByName&size={}&offset={}",
+                                                       export_page_size, at_.offset)));
+    const auto page = server_list(answer, "albumList2", "album");
     if (is_end(page)) {
       go_to(at_.has_songs ? artists : folders);
       return {};
@@ -317,9 +306,7 @@ class SubsonicPart {
   Result<ServerJson> album_in(const ServerJson& folder) {
     auto opened = call_if_known("getMusicDirectory",
                                 "&id=" + percent_encoded(text_or_digits_in(folder, "id")));
-    if (!opened) {
-      return opened;
-    }
+    HEARTH_TRY(opened);
     const auto children = server_list(opened.value(), "directory", "child");
     const auto song = std::find_if(children.begin(), children.end(),
                                    [](const auto& each) { return each.contains("albumId"); });
@@ -327,9 +314,7 @@ class SubsonicPart {
       opened =
           call_if_known("getAlbum", "&id=" + percent_encoded(text_or_digits_in(*song, "albumId")));
     }
-    if (!opened) {
-      return opened;
-    }
+    HEARTH_TRY(opened);
     const auto& album = member_of(opened.value(), "album");
     return server_album(album.is_object() ? server_tag(album, "name") : server_tag(folder, "title"),
                         album.is_object() ? album : folder,
@@ -339,13 +324,10 @@ class SubsonicPart {
   /// Older servers keep an album's rating, and the star of an app that browses folders, with its
   /// folder.
   Result<void> read_folders() {
-    const auto answer = call_if_known(
-        "getAlbumList",
-        fmt::format("&type=alphabeticalByName&size={}&offset={}", export_page_size, at_.offset));
-    if (!answer) {
-      return answer.error();
-    }
-    const auto page = server_list(answer.value(), "albumList", "album");
+    HEARTH_TRY_VALUE(answer, call_if_known("getAlbumList",
+                                           fmt::format("&type=alphabeticalByName&size={}&offset={}",
+                                                       export_page_size, at_.offset)));
+    const auto page = server_list(answer, "albumList", "album");
     if (is_end(page)) {
       go_to(artists);
       return {};
@@ -355,11 +337,8 @@ class SubsonicPart {
       if (!has_marks(folder)) {
         continue;
       }
-      const auto album = album_in(folder);
-      if (!album) {
-        return album.error();
-      }
-      add_marks(album.value(), folder);
+      HEARTH_TRY_VALUE(album, album_in(folder));
+      add_marks(album, folder);
       if (elapsed() > export_part_goal) {
         break;
       }
@@ -369,12 +348,9 @@ class SubsonicPart {
 
   Result<void> read_artists() {
     const auto by_tags = call("getStarred2");
-    const auto by_folders = by_tags && !at_.has_songs ? call_if_known("getStarred") : by_tags;
-    if (!by_folders) {
-      return by_folders.error();
-    }
+    HEARTH_TRY_VALUE(by_folders, by_tags && !at_.has_songs ? call_if_known("getStarred") : by_tags);
     auto starred = server_list(by_tags.value(), "starred2", "artist");
-    const auto more = server_list(by_folders.value(), "starred", "artist");
+    const auto more = server_list(by_folders, "starred", "artist");
     starred.insert(starred.end(), more.begin(), more.end());
     for (const auto& artist : starred) {
       auto stated = artist;
@@ -418,11 +394,8 @@ class SubsonicPart {
   }
 
   Result<void> read_playlists() {
-    const auto answer = call("getPlaylists");
-    if (!answer) {
-      return answer.error();
-    }
-    const auto all = server_list(answer.value(), "playlists", "playlist");
+    HEARTH_TRY_VALUE(answer, call("getPlaylists"));
+    const auto all = server_list(answer, "playlists", "playlist");
     while (at_.offset < all.size()) {
       const auto& head = all[at_.offset++];
       const auto owner = text_or_digits_in(head, "owner");

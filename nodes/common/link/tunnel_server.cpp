@@ -153,9 +153,7 @@ Result<std::unique_ptr<TunnelServer>> TunnelServer::start(Permit permit, Check i
                                                           std::string cluster) {
   auto impl = std::make_unique<Impl>(std::move(permit), std::move(is_ready),
                                      std::move(is_overloaded), std::move(cluster));
-  if (auto started = impl->start(); !started) {
-    return started.error();
-  }
+  HEARTH_TRY(impl->start());
   return std::unique_ptr<TunnelServer>(new TunnelServer(std::move(impl)));
 }
 

@@ -35,16 +35,13 @@ std::optional<AvatarKey> avatar_key(std::string_view key) {
 
 Result<void> list_avatars(store::ObjectStore& store, const std::string& cursor,
                           const store::Call& call, directory::AvatarStoreAnswer& answer) {
-  const auto page = store.list({std::string(avatars_prefix), cursor}, call);
-  if (!page) {
-    return page.error();
-  }
-  for (const auto& object : page.value().objects) {
+  HEARTH_TRY_VALUE(page, store.list({std::string(avatars_prefix), cursor}, call));
+  for (const auto& object : page.objects) {
     if (const auto key = avatar_key(object.key)) {
       answer.listed.push_back({*key, object.modified});
     }
   }
-  answer.cursor = page.value().next;
+  answer.cursor = page.next;
   return {};
 }
 

@@ -112,9 +112,7 @@ Result<bool> NodeListKeeper::poll(const link::LinkCounters& link, Instant now) {
     return std::pair(seal::generation_of(current_.bytes), current_.list.version());
   };
   const auto before = rank();
-  if (const auto read = file_.changed() ? read_changed_file() : Result<void>(); !read) {
-    return read.error();
-  }
+  HEARTH_TRY(file_.changed() ? read_changed_file() : Result<void>());
   if (auto adopted = link.node_list.load(); adopted != from_link_) {
     from_link_ = std::move(adopted);
     offer(*from_link_);

@@ -7,19 +7,15 @@
 namespace hearth::cli {
 
 Result<seal::Identity> init_node_folder(const std::filesystem::path& data, std::string_view role) {
-  auto folder = DataFolder::open(data, role);
-  if (!folder) {
-    return folder.error();
-  }
-  if (auto known = folder.value()->identity();
-      known || known.error().code != ErrorCode::not_found) {
+  HEARTH_TRY_VALUE(folder, DataFolder::open(data, role));
+  if (auto known = folder->identity(); known || known.error().code != ErrorCode::not_found) {
     return known;
   }
   const auto created = storage::RocksEventLog::create(log_options(data, role));
   if (!created && created.error().code != ErrorCode::already_exists) {
     return created.error();
   }
-  return folder.value()->create_identity();
+  return folder->create_identity();
 }
 
 Result<seal::Identity> begin_home_anew(const std::filesystem::path& data) {

@@ -20,12 +20,10 @@ Result<ProgramRun> run_program(std::vector<std::string> command,
   if (!output || !errors) {
     return Error{ErrorCode::overloaded, "cannot capture the output of " + command.front()};
   }
-  auto child = ChildProcess::spawn(std::move(command), {input, output.get(), errors.get()},
-                                   std::move(environment));
-  if (!child) {
-    return child.error();
-  }
-  return ProgramRun{std::move(output), std::move(errors), std::move(child.value())};
+  HEARTH_TRY_VALUE(child,
+                   ChildProcess::spawn(std::move(command), {input, output.get(), errors.get()},
+                                       std::move(environment)));
+  return ProgramRun{std::move(output), std::move(errors), std::move(child)};
 }
 
 std::string last_bytes(const UniqueFd& file, std::size_t bytes_max) {

@@ -106,16 +106,10 @@ Result<std::vector<std::string>> host_aliases(const Settings& settings, const st
 
 Result<NodeOptions> node_options(const Settings& settings) {
   NodeOptions options;
-  auto admin = http_endpoint(settings, "node.admin");
-  if (!admin) {
-    return admin.error();
-  }
-  options.admin = admin.value();
-  auto hosts = host_aliases(settings, "node.admin_hosts");
-  if (!hosts) {
-    return hosts.error();
-  }
-  options.admin_hosts = std::move(hosts.value());
+  HEARTH_TRY_VALUE(admin, http_endpoint(settings, "node.admin"));
+  options.admin = admin;
+  HEARTH_TRY_VALUE(hosts, host_aliases(settings, "node.admin_hosts"));
+  options.admin_hosts = std::move(hosts);
   options.region = settings.text("node.region");
   if (!options.region.empty() && !seal::is_region(options.region)) {
     return setting_error(settings, "node.region", "1 to 16 of a-z, 0-9 and '-'");

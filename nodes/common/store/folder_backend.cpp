@@ -29,9 +29,7 @@ Result<void> make_durable_folder(const fs::path& folder) {
   if (fs::is_directory(folder, unknown)) {
     return {};
   }
-  if (auto above = make_durable_folder(folder.parent_path()); !above) {
-    return above;
-  }
+  HEARTH_TRY(make_durable_folder(folder.parent_path()));
   if (::mkdir(folder.c_str(), 0777) != 0 && errno != EEXIST) {
     return file_error(errno == ENOENT ? EPERM : errno, folder, "cannot make");
   }
@@ -116,15 +114,13 @@ class FolderBackend final : public Backend {
 
   Result<void> read_start(const std::string& key, std::size_t bytes, Sink& sink,
                           const Deadline& deadline) override {
-    const auto source = open(key, deadline);
-    return source ? copy(source.value().part(0, bytes), sink, deadline) : source.error();
+    HEARTH_TRY_VALUE(source, open(key, deadline));
+    return copy(source.part(0, bytes), sink, deadline);
   }
 
   Result<ObjectPage> list(const ListQuery& query, const Deadline& deadline) override {
     ObjectPage page;
-    if (auto walked = walk("", query, deadline, page.objects); !walked) {
-      return walked.error();
-    }
+    HEARTH_TRY(walk("", query, deadline, page.objects));
     if (page.objects.size() > query.limit) {
       page.objects.pop_back();
       page.next = page.objects.back().key;
@@ -153,16 +149,14 @@ class FolderBackend final : public Backend {
   }
 
   static Result<Sink> part_file(const fs::path& path) {
-    const auto made = make_durable_folder(path.parent_path());
-    return made ? Sink::create(path.string() + ".part") : made.error();
+    HEARTH_TRY(make_durable_folder(path.parent_path()));
+    return Sink::create(path.string() + ".part");
   }
 
   /// Also removes what killed processes have left.
   [[nodiscard]] Result<Sink> temporary_file() const {
     const auto folder = root_ / ".tmp";
-    if (const auto made = make_durable_folder(folder); !made) {
-      return made.error();
-    }
+    HEARTH_TRY(make_durable_folder(folder));
     const auto oldest = fs::file_time_type::clock::now() - left_over_after;
     std::error_code error;
     for (fs::directory_iterator entry(folder, error), end; !error && entry != end;
@@ -176,9 +170,7 @@ class FolderBackend final : public Backend {
   }
 
   [[nodiscard]] Result<Source> open(const std::string& key, const Deadline& deadline) const {
-    if (const auto going = deadline.check(); !going) {
-      return going.error();
-    }
+    HEARTH_TRY(deadline.check());
     std::error_code unknown;
     if (fs::is_directory(root_ / key, unknown)) {
       return file_error(ENOENT, root_ / key, "cannot open");
@@ -193,9 +185,7 @@ class FolderBackend final : public Backend {
       if (!lock || errno != EWOULDBLOCK) {
         return file_error(errno, path, "cannot lock");
       }
-      if (const auto waited = deadline.wait(Millis{2}); !waited) {
-        return waited.error();
-      }
+      HEARTH_TRY(deadline.wait(Millis{2}));
     }
     return lock;
   }

@@ -14,12 +14,9 @@ Result<std::vector<ObjectInfo>> list_all(ObjectStore& store, const std::string& 
   std::vector<ObjectInfo> all;
   ListQuery query{prefix};
   do {
-    auto page = store.list(query, call);
-    if (!page) {
-      return page.error();
-    }
-    std::move(page.value().objects.begin(), page.value().objects.end(), std::back_inserter(all));
-    query.cursor = std::move(page.value().next);
+    HEARTH_TRY_VALUE(page, store.list(query, call));
+    std::move(page.objects.begin(), page.objects.end(), std::back_inserter(all));
+    query.cursor = std::move(page.next);
   } while (!query.cursor.empty());
   return all;
 }

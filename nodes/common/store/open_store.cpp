@@ -12,14 +12,9 @@ bool is_s3(std::string_view location) {
 Result<std::shared_ptr<ObjectStore>> open_store(std::string_view location,
                                                 const StoreOptions& options) {
   if (is_s3(location)) {
-    const auto place = find_s3_place(location, options.variables);
-    if (!place) {
-      return place.error();
-    }
-    if (const auto source = find_s3_credentials(options.variables); !source) {
-      return source.error();
-    }
-    return verified_store(s3_backend(place.value(), options), options.objects_verify_themselves);
+    HEARTH_TRY_VALUE(place, find_s3_place(location, options.variables));
+    HEARTH_TRY(find_s3_credentials(options.variables));
+    return verified_store(s3_backend(place, options), options.objects_verify_themselves);
   }
   // A mistyped URL must not become a folder. It may hold a password, so it is not repeated.
   if (!location.starts_with('/') &&
@@ -28,11 +23,8 @@ Result<std::shared_ptr<ObjectStore>> open_store(std::string_view location,
                  "a store is a folder or s3://BUCKET/PREFIX; the address of an S3 service goes "
                  "into AWS_ENDPOINT_URL"};
   }
-  auto root = absolute_path(expand_home(std::string(location), options.variables));
-  if (!root) {
-    return root.error();
-  }
-  const auto folder = root.value().has_filename() ? root.value() : root.value().parent_path();
+  HEARTH_TRY_VALUE(root, absolute_path(expand_home(std::string(location), options.variables)));
+  const auto folder = root.has_filename() ? root : root.parent_path();
   return verified_store(folder_backend(folder, !options.objects_verify_themselves),
                         options.objects_verify_themselves);
 }

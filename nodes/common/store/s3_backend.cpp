@@ -86,9 +86,7 @@ Result<S3Request> with_checksum(S3Request request, const Deadline& deadline) {
     EVP_DigestUpdate(md5.get(), bytes.data(), bytes.size());
     return Result<void>();
   });
-  if (!read) {
-    return read.error();
-  }
+  HEARTH_TRY(read);
   std::array<std::uint8_t, 16> digest{};
   std::array<std::uint8_t, 25> base64{};
   EVP_DigestFinal_ex(md5.get(), digest.data(), nullptr);
@@ -107,31 +105,24 @@ class S3Backend final : public Backend {
     if (source.size() > object_bytes_max) {
       return Error{ErrorCode::limit_reached, "an object in S3 has at most 5 TiB"};
     }
-    const auto hash = source.hash(deadline);
-    if (!hash) {
-      return hash.error();
-    }
+    HEARTH_TRY_VALUE(hash, source.hash(deadline));
     S3Request request{"PUT", place_.prefix + key};
-    request.headers = {"Content-Type: application/octet-stream",
-                       "x-amz-meta-sha256: " + hash.value()};
+    request.headers = {"Content-Type: application/octet-stream", "x-amz-meta-sha256: " + hash};
     if (source.size() > options_.part_bytes) {
       return write_in_parts(request, source, deadline);
     }
     request.body = source;
-    request.body_hash = hash.value();
-    const auto response = upload(request, deadline);
-    return response ? Result<void>() : response.error();
+    request.body_hash = hash;
+    HEARTH_TRY(upload(request, deadline));
+    return {};
   }
 
   Result<std::vector<std::string>> read(const std::string& key, Sink& sink,
                                         const Deadline& deadline) override {
     S3Request request{"GET", place_.prefix + key};
     request.sink = &sink;
-    const auto response = send(request, deadline);
-    if (!response) {
-      return response.error();
-    }
-    const auto& hash = response.value().hash;
+    HEARTH_TRY_VALUE(response, send(request, deadline));
+    const auto& hash = response.hash;
     return std::vector<std::string>(hash.empty() ? 0 : 1, hash);
   }
 
@@ -140,8 +131,8 @@ class S3Backend final : public Backend {
     S3Request request{"GET", place_.prefix + key};
     request.sink = &sink;
     request.first_bytes = bytes;
-    const auto response = send(request, deadline);
-    return response ? Result<void>() : response.error();
+    HEARTH_TRY(send(request, deadline));
+    return {};
   }
 
   Result<ObjectPage> list(const ListQuery& query, const Deadline& deadline) override {
@@ -154,11 +145,8 @@ class S3Backend final : public Backend {
     if (!query.cursor.empty()) {
       request.query["continuation-token"] = query.cursor;
     }
-    const auto response = send(request, deadline);
-    if (!response) {
-      return response.error();
-    }
-    auto page = read_listing(response.value().body);
+    HEARTH_TRY_VALUE(response, send(request, deadline));
+    auto page = read_listing(response.body);
     if (!page || (!query.cursor.empty() && page.value().next == query.cursor)) {
       return named(request, {ErrorCode::message_malformed,
                              page ? "its listing does not advance" : page.error().detail});
@@ -198,8 +186,8 @@ class S3Backend final : public Backend {
   }
 
   Result<S3Response> upload(const S3Request& request, const Deadline& deadline) {
-    const auto checked = with_checksum(request, deadline);
-    return checked ? send(checked.value(), deadline) : checked.error();
+    HEARTH_TRY_VALUE(checked, with_checksum(request, deadline));
+    return send(checked, deadline);
   }
 
   Result<S3Response> send_once(const S3Request& request, const Deadline& deadline) {
@@ -247,11 +235,8 @@ class S3Backend final : public Backend {
   Result<void> write_in_parts(S3Request request, const Source& source, const Deadline& deadline) {
     request.method = "POST";
     request.query = {{"uploads", ""}};
-    const auto begun = send(request, deadline);
-    if (!begun) {
-      return begun.error();
-    }
-    const auto id = xml_field(begun.value().body, "InitiateMultipartUploadResult", "UploadId");
+    HEARTH_TRY_VALUE(begun, send(request, deadline));
+    const auto id = xml_field(begun.body, "InitiateMultipartUploadResult", "UploadId");
     if (id.empty()) {
       return named(request, {ErrorCode::message_malformed, "it began no multipart upload"});
     }
@@ -273,17 +258,11 @@ class S3Backend final : public Backend {
     for (std::uint64_t number = 1; (number - 1) * part_bytes < source.size(); ++number) {
       request.query["partNumber"] = std::to_string(number);
       request.body = source.part((number - 1) * part_bytes, part_bytes);
-      const auto hash = request.body.hash(deadline);
-      if (!hash) {
-        return hash.error();
-      }
-      request.body_hash = hash.value();
-      const auto response = upload(request, deadline);
-      if (!response) {
-        return response.error();
-      }
+      HEARTH_TRY_VALUE(hash, request.body.hash(deadline));
+      request.body_hash = hash;
+      HEARTH_TRY_VALUE(response, upload(request, deadline));
       parts += fmt::format("<Part><PartNumber>{}</PartNumber><ETag>{}</ETag></Part>", number,
-                           markup_escaped(response.value().etag));
+                           markup_escaped(response.etag));
     }
     return parts;
   }
@@ -294,11 +273,8 @@ class S3Backend final : public Backend {
     request.headers = {"Content-Type: application/xml"};
     request.body = Source(bytes_in(xml));
     request.body_hash = sha256_hex(bytes_in(xml));
-    const auto response = send(request, deadline);
-    if (!response) {
-      return response.error();
-    }
-    if (xml_field(response.value().body, "CompleteMultipartUploadResult", "ETag").empty()) {
+    HEARTH_TRY_VALUE(response, send(request, deadline));
+    if (xml_field(response.body, "CompleteMultipartUploadResult", "ETag").empty()) {
       return named(request, {ErrorCode::message_malformed, "it did not confirm the upload"});
     }
     return {};

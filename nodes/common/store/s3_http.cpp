@@ -185,9 +185,8 @@ Result<S3Response> S3Http::send(const S3Request& request, const S3Credentials& c
   curl_easy_setopt(easy.get(), CURLOPT_HTTPHEADER, headers.get());
   const auto code = perform(connections.get(), easy.get(), deadline);
   give_back(std::move(connections));
-  if (!code || !exchange.outcome) {
-    return code ? exchange.outcome.error() : code.error();
-  }
+  HEARTH_TRY(code);
+  HEARTH_TRY(exchange.outcome);
   if (code.value() == CURLE_PEER_FAILED_VERIFICATION || code.value() == CURLE_SSL_CACERT_BADFILE) {
     return Error{ErrorCode::certificate_invalid,
                  "its certificate cannot be verified: name its CA in AWS_CA_BUNDLE"};

@@ -20,14 +20,14 @@ class VerifiedStore final : public ObjectStore {
 
   Result<void> put_file(const std::string& key, const std::filesystem::path& file,
                         const Call& call) override {
-    const auto source = Source::open(file);
-    return source ? write(key, source.value(), call) : source.error();
+    HEARTH_TRY_VALUE(source, Source::open(file));
+    return write(key, source, call);
   }
 
   Result<Bytes> get(const std::string& key, std::size_t bytes_max, const Call& call) override {
     Sink sink(bytes_max);
-    const auto done = counted(read(key, sink, call));
-    return done ? Result<Bytes>(sink.take()) : done.error();
+    HEARTH_TRY(counted(read(key, sink, call)));
+    return sink.take();
   }
 
   Result<void> get_file(const std::string& key, const std::filesystem::path& file,

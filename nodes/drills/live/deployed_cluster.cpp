@@ -232,15 +232,10 @@ Result<cli::Connection> reach_gateway(const Inventory& inventory) {
 }  // namespace
 
 Result<ClusterOrders> connect_to(Inventory inventory, bool watches_servers, Warn warn) {
-  auto probe = reach_gateway(inventory);
-  if (!probe) {
-    return probe.error();
-  }
-  const auto cluster = std::make_shared<DeployedCluster>(std::move(inventory),
-                                                         std::move(probe.value()), std::move(warn));
-  if (const auto watched = watches_servers ? cluster->watch_servers() : Result<void>(); !watched) {
-    return watched.error();
-  }
+  HEARTH_TRY_VALUE(probe, reach_gateway(inventory));
+  const auto cluster =
+      std::make_shared<DeployedCluster>(std::move(inventory), std::move(probe), std::move(warn));
+  HEARTH_TRY(watches_servers ? cluster->watch_servers() : Result<void>());
   return ClusterOrders{[cluster](const std::string& order) { return cluster->obey(order); },
                        {},
                        [cluster](std::uint32_t group) { return cluster->leader(group); }};
@@ -258,9 +253,7 @@ Result<std::string> leader_in(std::string_view survey, std::uint32_t group,
       Error{ErrorCode::no_quorum, fmt::format("nobody leads group {} of the accounts", group)};
   for (const auto& directory : cli::list_at(json, "directories")) {
     auto server = server_of(directory, inventory);
-    if (!server) {
-      return server;
-    }
+    HEARTH_TRY(server);
     if (cli::text_at(directory, "id") == leader) {
       found = std::move(server);
     }

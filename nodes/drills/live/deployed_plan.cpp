@@ -66,12 +66,11 @@ Result<void> check_commands(const FaultAction& action, const Inventory& inventor
 }
 
 Result<void> check_inventory(const Drill& drill, const Inventory& inventory) {
-  for (const auto* faults : {&drill.method, &drill.rollback}) {
-    for (const auto& fault : *faults) {
-      if (auto checked = check_commands(fault.action, inventory); !checked) {
-        return checked;
-      }
-    }
+  for (const auto& fault : drill.method) {
+    HEARTH_TRY(check_commands(fault.action, inventory));
+  }
+  for (const auto& fault : drill.rollback) {
+    HEARTH_TRY(check_commands(fault.action, inventory));
   }
   if (!inventory.commands.contains("status")) {
     return unfit("the command `status` is needed: add it to [commands], or use --observe");
@@ -125,13 +124,9 @@ Result<LivePlan> plan_deployed(const Drill& drill, const Inventory& inventory, b
   if (observe) {
     return plan_observed(drill, listed_in(inventory));
   }
-  if (const auto checked = check_inventory(drill, inventory); !checked) {
-    return checked.error();
-  }
+  HEARTH_TRY(check_inventory(drill, inventory));
   auto plan = plan_live(drill, listed_in(inventory));
-  if (!plan) {
-    return plan;
-  }
+  HEARTH_TRY(plan);
   plan.value().region_order = region_command(inventory);
   for (const auto& fault : drill.method) {
     if (!std::holds_alternative<HealAll>(fault.action) &&

@@ -298,8 +298,8 @@ class InventoryReader final {
 }  // namespace
 
 Result<Inventory> read_inventory(const fs::path& file) {
-  const auto root = read_toml_file(file, Inventory::file_bytes_max);
-  return root ? InventoryReader(file).read(root.value()) : root.error();
+  HEARTH_TRY_VALUE(root, read_toml_file(file, Inventory::file_bytes_max));
+  return InventoryReader(file).read(root);
 }
 
 std::vector<std::string> command_for(const Inventory& inventory, const std::string& action,

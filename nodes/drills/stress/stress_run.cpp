@@ -180,27 +180,19 @@ Result<Prepared> prepare(const Plan& plan, const Target& target, ServerWatch& wa
 Result<Report> run_stress(const Plan& plan, const Target& target, StopSource& stop,
                           const Progress& progress) {
   ServerWatch watch(target.metrics_urls);
-  const auto prepared = prepare(plan, target, watch);
-  if (!prepared) {
-    return prepared.error();
-  }
+  HEARTH_TRY_VALUE(prepared, prepare(plan, target, watch));
   TrackSet tracks(target.state / "tracks");
-  if (auto written = tracks.write(plan.stream_bytes); !written) {
-    return written.error();
-  }
+  HEARTH_TRY(tracks.write(plan.stream_bytes));
   Report report;
   report.homes = plan.homes;
   report.clients = plan.clients;
-  Run run(plan, tracks, target.cluster, prepared.value().sources);
+  Run run(plan, tracks, target.cluster, prepared.sources);
   progress(fmt::format("setting up {} homes in the cluster {}", plan.homes,
                        target.cluster.cluster.name));
   const auto began = http::EventLoop::now();
-  const auto is_set_up = run.set_up(prepared.value().households, stop, progress);
-  if (!is_set_up) {
-    return is_set_up.error();
-  }
+  HEARTH_TRY_VALUE(is_set_up, run.set_up(prepared.households, stop, progress));
   report.setup_seconds = seconds_since(began);
-  report.interrupted = !is_set_up.value();
+  report.interrupted = !is_set_up;
   if (!report.interrupted) {
     watch.start(std::clamp(plan.duration / 60, Millis{500}, Millis{10'000}));
     report.interrupted = !run.hold(stop, progress);

@@ -19,9 +19,7 @@ TrackSet::~TrackSet() {
 }
 
 Result<void> TrackSet::write(std::uint64_t bytes_each) {
-  if (auto made = make_folder(folder_); !made) {
-    return made;
-  }
+  HEARTH_TRY(make_folder(folder_));
   for (const std::string title : {"North", "East", "South", "West"}) {
     auto& track = tracks_.emplace_back();
     const auto name = title + ".flac";
@@ -29,9 +27,7 @@ Result<void> TrackSet::write(std::uint64_t bytes_each) {
     track.scanned.file.path = name;
     track.content.resize(bytes_each);
     seal::random_bytes(track.content);
-    if (auto written = write_file(path, track.content, 0600); !written) {
-      return written;
-    }
+    HEARTH_TRY(write_file(path, track.content, 0600));
     struct stat status {};
     if (::stat(path.c_str(), &status) != 0) {
       return file_error(errno, path, "cannot read");

@@ -211,23 +211,17 @@ class FrameReader {
 
   /// Visits the entries of the next frame. Returns false for the empty one that ends the backup.
   Result<bool> next(std::size_t bytes_max, bool with_stored, const EntryVisitor& visit) {
-    const auto sizes = read_checked(8);
-    if (!sizes) {
-      return sizes.error();
-    }
-    const auto packed_bytes = get_le<std::uint32_t>(sizes.value().data());
-    const auto plain_bytes = get_le<std::uint32_t>(&sizes.value()[4]);
+    HEARTH_TRY_VALUE(sizes, read_checked(8));
+    const auto packed_bytes = get_le<std::uint32_t>(sizes.data());
+    const auto plain_bytes = get_le<std::uint32_t>(&sizes[4]);
     if (std::max(packed_bytes, plain_bytes) > bytes_max) {
       return damaged("a frame is too large");
     }
-    const auto packed = read_checked(packed_bytes);
-    if (!packed) {
-      return packed.error();
-    }
+    HEARTH_TRY_VALUE(packed, read_checked(packed_bytes));
     if (plain_bytes == 0) {
       return left_ == 0 ? Result<bool>(false) : damaged("it goes on after its end");
     }
-    const auto visited = visit_entries(packed.value(), plain_bytes, with_stored, visit);
+    const auto visited = visit_entries(packed, plain_bytes, with_stored, visit);
     if (visited) {
       return true;
     }
@@ -365,9 +359,7 @@ Result<void> visit_entries(BytesView packed, std::uint64_t plain_bytes, bool wit
     if (kind == EntryKind::file && !is_home_file(entry.key)) {
       return malformed_backup("an entry is not allowed");
     }
-    if (auto taken = visit(entry); !taken) {
-      return taken;
-    }
+    HEARTH_TRY(visit(entry));
   }
   return frame.is_at_end() ? Result<void>() : not_inflated();
 }
@@ -401,11 +393,8 @@ Result<void> write_backup(const Backup& backup,
 Result<Backup> read_backup(const fs::path& path, const StoredVisitor& visit,
                            const std::stop_token& stop) {
   FrameReader frames(path);
-  auto header = frames.header();
-  if (!header) {
-    return header.error();
-  }
-  Backup backup{path, std::move(header.value())};
+  HEARTH_TRY_VALUE(header, frames.header());
+  Backup backup{path, std::move(header)};
   // The files stay in memory, so they may not inflate as far as zeros do.
   auto room = (std::uint64_t{64} << 20U) + 32 * frames.bytes_left();
   const auto take = [&](const BackupEntry& entry) -> Result<void> {

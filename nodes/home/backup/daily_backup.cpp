@@ -227,9 +227,7 @@ Result<void> DailyBackup::back_up(const std::string& prefix, const std::stop_tok
   }
   const auto now = wall_now();
   const auto file = folder / fmt::format("{}{}{}", prefix, time_for_name(now), backup_suffix);
-  if (const auto made = create_backup(data_, file, now, stop, &log_); !made) {
-    return made.error();
-  }
+  HEARTH_TRY(create_backup(data_, file, now, stop, &log_));
   prune_backups(file, id_);
   logs::info("backup.made", "the home is backed up", {{"name", file.filename().string()}});
   return {};

@@ -17,29 +17,21 @@ storage::RocksOptions home_log_options(const std::filesystem::path& data,
 Result<std::unique_ptr<HomeLog>> HomeLog::open(const std::filesystem::path& data,
                                                storage::LogAccess access) {
   auto opened = std::make_unique<HomeLog>();
-  auto log = storage::RocksEventLog::open(home_log_options(data, access), opened->commits_);
-  if (!log) {
-    return log.error();
-  }
-  opened->log_ = std::move(log.value());
+  HEARTH_TRY_VALUE(log,
+                   storage::RocksEventLog::open(home_log_options(data, access), opened->commits_));
+  opened->log_ = std::move(log);
   return opened;
 }
 
 Result<void> HomeLog::check_records(storage::StreamId stream) const {
-  const auto snapshot = log_->snapshot(stream);
-  if (!snapshot) {
-    return snapshot.error();
-  }
-  return log_->replay(stream, snapshot.value() ? snapshot.value()->sequence : 0,
+  HEARTH_TRY_VALUE(snapshot, log_->snapshot(stream));
+  return log_->replay(stream, snapshot ? snapshot->sequence : 0,
                       [](storage::Sequence, BytesView) { return Result<void>(); });
 }
 
 Result<void> HomeLog::append(storage::Append append) {
-  const auto last = log_->last_sequence(append.stream);
-  if (!last) {
-    return last.error();
-  }
-  append.expected = last.value();
+  HEARTH_TRY_VALUE(last, log_->last_sequence(append.stream));
+  append.expected = last;
   const auto done = std::make_shared<std::promise<Result<void>>>();
   log_->commit({log_->last_batch() + 1, {std::move(append)}},
                [done](Result<void> outcome) { done->set_value(std::move(outcome)); });

@@ -18,9 +18,7 @@ namespace {
 /// The links that have not expired, and the persons who are limited.
 Result<std::vector<home::Grant>> grants_of_items(const storage::LogReader& log) {
   home::GrantLog stored(access_stream);
-  if (const auto recovered = stored.recover(log); !recovered) {
-    return recovered.error();
-  }
+  HEARTH_TRY(stored.recover(log));
   auto grants = stored.of({}, home::GrantKind::person);
   std::erase_if(grants, [](const auto& each) { return home::folders_given(each).is_everything; });
   for (const auto& link : stored.of({}, home::GrantKind::link)) {
@@ -38,9 +36,7 @@ Result<std::vector<directory::Share>> shares_of_folders(const storage::LogReader
     const auto event = decode<home::TrustEvent>(record);
     return event ? trust.apply(event.value()) : Result<void>(event.error());
   });
-  if (!replayed) {
-    return replayed.error();
-  }
+  HEARTH_TRY(replayed);
   std::vector<directory::Share> shares;
   for (const auto& [grantee, given] : trust.shares(wall_now())) {
     shares.insert(shares.end(), given.begin(), given.end());

@@ -29,10 +29,7 @@ Result<void> set_aside(const fs::path& data, const fs::path& work) {
   for (std::string name; std::getline(names, name);) {
     std::error_code ignored;
     const bool exists = fs::exists(fs::symlink_status(data / name, ignored));
-    if (auto moved = exists ? move_durably(data / name, work / "old" / name) : Result<void>();
-        !moved) {
-      return moved;
-    }
+    HEARTH_TRY(exists ? move_durably(data / name, work / "old" / name) : Result<void>());
   }
   if (std::remove((work / "names").c_str()) != 0 || !sync_folder_names(work)) {
     return file_error(errno, work / "names", "cannot remove");
@@ -45,9 +42,7 @@ Result<void> move_contents(const fs::path& from, const fs::path& to) {
     const auto target = to / entry.filename();
     std::error_code ignored;
     const bool merges = fs::is_directory(entry, ignored) && fs::is_directory(target, ignored);
-    if (auto moved = merges ? move_contents(entry, target) : move_durably(entry, target); !moved) {
-      return moved;
-    }
+    HEARTH_TRY(merges ? move_contents(entry, target) : move_durably(entry, target));
   }
   return {};
 }
@@ -55,9 +50,7 @@ Result<void> move_contents(const fs::path& from, const fs::path& to) {
 }  // namespace
 
 Result<void> move_durably(const fs::path& from, const fs::path& to) {
-  if (auto made = make_folder(to.parent_path()); !made) {
-    return made;
-  }
+  HEARTH_TRY(make_folder(to.parent_path()));
   if (std::rename(from.c_str(), to.c_str()) != 0 || !sync_folder_names(to.parent_path()) ||
       !sync_folder_names(from.parent_path())) {
     return file_error(errno, from, "cannot move");
@@ -68,8 +61,8 @@ Result<void> move_durably(const fs::path& from, const fs::path& to) {
 Result<fs::path> begin_replacement(const fs::path& data) {
   abandon_replacement(data);
   const auto folder = data / uncommitted_folder / "new";
-  const auto made = make_folder(folder);
-  return made ? Result(folder) : made.error();
+  HEARTH_TRY(make_folder(folder));
+  return folder;
 }
 
 void abandon_replacement(const fs::path& data) {

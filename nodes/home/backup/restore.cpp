@@ -42,9 +42,7 @@ Result<void> build_log(const fs::path& staged, const FolderSurvey& folder,
                        const std::optional<Backup>& backup) {
   const auto builder =
       storage::LogBuilder::create(home_log_options(staged, storage::LogAccess::write));
-  if (!builder) {
-    return builder.error();
-  }
+  HEARTH_TRY(builder);
   const auto put = [&builder](std::string_view key, BytesView value) {
     return builder.value()->put(key, value);
   };
@@ -53,14 +51,10 @@ Result<void> build_log(const fs::path& staged, const FolderSurvey& folder,
     return stream && kept.contains(*stream) ? Result<void>() : put(key, value);
   };
   if (backup) {
-    if (const auto read = read_backup(backup->path, put_unless_kept); !read) {
-      return read.error();
-    }
+    HEARTH_TRY(read_backup(backup->path, put_unless_kept));
   }
   for (const auto stream : kept) {
-    if (auto copied = folder.log->log().visit_stored(stream, put); !copied) {
-      return copied;
-    }
+    HEARTH_TRY(folder.log->log().visit_stored(stream, put));
   }
   // The new log differs from both, so that the next daily backup is not skipped.
   return builder.value()->finish(1 + std::max(folder.log ? folder.log->log().last_batch() : 0,
@@ -404,25 +398,21 @@ Result<std::optional<Backup>> backup_for(const RestoreWish& wish, const FolderSu
     return Error{ErrorCode::not_found,
                  wish.data.string() + " holds no home: name the backup to restore into it"};
   }
-  auto backup = find_backup(wish, folder);
-  if (!backup) {
-    return backup.error();
-  }
-  if (folder.home && !folder.is_unused && *folder.home != backup.value().header.home) {
+  HEARTH_TRY_VALUE(backup, find_backup(wish, folder));
+  if (folder.home && !folder.is_unused && *folder.home != backup.header.home) {
     return Error{ErrorCode::already_exists,
                  fmt::format("{} holds another home than the backup: move that folder aside, or "
                              "name a new one with --data",
                              wish.data.string())};
   }
-  return std::optional(std::move(backup.value()));
+  return std::optional(std::move(backup));
 }
 
 }  // namespace
 
 Result<void> draw_id_salt(const fs::path& data) {
-  const auto opened = HomeLog::open(data, storage::LogAccess::write);
-  return opened ? opened.value()->append(home::store_id_salt(seal::random_id<ItemId>()))
-                : opened.error();
+  HEARTH_TRY_VALUE(opened, HomeLog::open(data, storage::LogAccess::write));
+  return opened->append(home::store_id_salt(seal::random_id<ItemId>()));
 }
 
 Result<fs::path> newest_backup_below(const fs::path& folder) {

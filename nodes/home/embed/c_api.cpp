@@ -142,11 +142,8 @@ const char* hearth_last_error() {
 
 int hearth_home_create(const char* data_dir, hearth_home** home) {
   return guarded(__func__, {data_dir, cleared(home)}, [&]() -> Result<void> {
-    const auto data = hearth::absolute_path(data_dir);
-    if (!data) {
-      return data.error();
-    }
-    auto made = std::make_unique<hearth_home>(data.value());
+    HEARTH_TRY_VALUE(data, hearth::absolute_path(data_dir));
+    auto made = std::make_unique<hearth_home>(data);
     if (made->events().descriptor() < 0) {
       return embed::no_resources("no file descriptor is free: close some, or raise RLIMIT_NOFILE");
     }

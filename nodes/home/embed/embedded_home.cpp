@@ -116,9 +116,7 @@ Result<void> EmbeddedHome::add_folder(const fs::path& folder) {
     checked = cli::checked_media_folder(folder, data_);
     return checked ? Result<void>() : checked.error();
   });
-  if (!exists) {
-    return exists;
-  }
+  HEARTH_TRY(exists);
   const std::lock_guard control(control_);
   auto folders = has_inherited_folders_ ? std::vector<fs::path>() : status().folders;
   if (std::find(folders.begin(), folders.end(), checked.value()) != folders.end()) {
@@ -207,27 +205,18 @@ Result<void> EmbeddedHome::launch() {
   HEARTH_TRY(check_usable());
   HEARTH_TRY(run_masked([this] { return prepare_folder(); }));
   read_membership();
-  auto resolved = options_.resolve();
-  if (!resolved) {
-    return resolved.error();
-  }
+  HEARTH_TRY_VALUE(options, options_.resolve());
   // Starting without the folders that an earlier version served would empty its library.
   if (has_inherited_folders_ && status().folders.empty()) {
     auto recovered = run_masked([this]() -> Result<void> {
-      auto stored = cli::recover_served_folders(data_);
-      if (!stored) {
-        return stored.error();
-      }
+      HEARTH_TRY_VALUE(stored, cli::recover_served_folders(data_));
       const std::lock_guard lock(status_mutex_);
-      status_.folders = std::move(stored.value());
+      status_.folders = std::move(stored);
       return {};
     });
-    if (!recovered) {
-      return recovered;
-    }
+    HEARTH_TRY(recovered);
   }
   keep_owners_folders();
-  auto& options = resolved.value();
   {
     const std::lock_guard lock(status_mutex_);
     options.media = status_.folders;
@@ -369,11 +358,8 @@ Result<void> EmbeddedHome::join(const std::string& invitation,
 void EmbeddedHome::run_join(const cli::JoinRequest& request, const std::stop_token& stop) {
   Event last{HEARTH_EVENT_JOIN_FAILED, "the join was cancelled", {}, {}, HEARTH_ERROR_CANCELLED};
   const auto joined = catching([&]() -> Result<void> {
-    auto event = join_with_events(request, events_, stop);
-    if (!event) {
-      return event.error();
-    }
-    last = std::move(event.value());
+    HEARTH_TRY_VALUE(event, join_with_events(request, events_, stop));
+    last = std::move(event);
     return {};
   });
   if (!joined && !stop.stop_requested()) {

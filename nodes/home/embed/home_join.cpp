@@ -27,11 +27,8 @@ Result<Event> join_with_events(const cli::JoinRequest& request, EventQueue& even
   observer.warning = [&events](const Error& error) {
     events.push({HEARTH_EVENT_WARNING, public_message(error), "join"});
   };
-  const auto joined = cli::join_home(request, observer, stop);
-  if (!joined) {
-    return joined.error();
-  }
-  const auto& [name, id, has_new_keys] = joined.value();
+  HEARTH_TRY_VALUE(joined, cli::join_home(request, observer, stop));
+  const auto& [name, id, has_new_keys] = joined;
   const auto effects = has_new_keys ? std::string("; ") + backup::rejoin_effects : "";
   return Event{HEARTH_EVENT_JOINED, "the home is in the account " + name + effects, name,
                seal::account_words(id)};

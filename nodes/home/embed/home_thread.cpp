@@ -58,10 +58,8 @@ void HomeThread::make_node(const cli::HomeOptions& options, cli::HomeObserver ob
 void HomeThread::run(const cli::HomeOptions& options, cli::HomeObserver observer,
                      const Failed& failed) {
   const auto data = options.node.data;
-  auto ended = catching([&] {
-    if (auto room = check_free_descriptors(); !room) {
-      return room;
-    }
+  auto ended = catching([&]() -> Result<void> {
+    HEARTH_TRY(check_free_descriptors());
     make_node(options, std::move(observer));
     return node_->run();
   });

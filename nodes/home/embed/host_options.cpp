@@ -90,9 +90,7 @@ Result<void> HostOptions::set(const std::string& key, const std::optional<std::s
   auto changed = values_;
   changed[key] = value ? SettingValue{values_of(*setting, *value), set_by_host}
                        : SettingValue{setting->fallback, "default"};
-  if (const auto checked = cli::home_options_without_media(Settings(changed)); !checked) {
-    return checked.error();
-  }
+  HEARTH_TRY(cli::home_options_without_media(Settings(changed)));
   values_ = std::move(changed);
   return {};
 }

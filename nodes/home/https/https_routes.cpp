@@ -33,9 +33,9 @@ http::Response status_response(const HttpsStatus& status) {
 }
 
 Result<void> switch_https(HttpsService& service, const http::Request& request) {
-  const auto body =
-      gateway::json_body(request, {{"enabled", gateway::JsonMember::Type::flag, true}});
-  return body ? service.choose(body.value().at("enabled").get<bool>()) : body.error();
+  HEARTH_TRY_VALUE(
+      body, gateway::json_body(request, {{"enabled", gateway::JsonMember::Type::flag, true}}));
+  return service.choose(body.at("enabled").get<bool>());
 }
 
 }  // namespace

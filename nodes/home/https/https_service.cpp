@@ -70,9 +70,7 @@ Result<void> HttpsService::start(http::Handler site) {
   // Else the old choice would come back to life if the setting were changed back.
   if (state_.choice && state_.choice->setting != options_.is_enabled) {
     state_.choice.reset();
-    if (auto saved = save_state(folder_, state_); !saved) {
-      return saved;
-    }
+    HEARTH_TRY(save_state(folder_, state_));
   }
   update();
   if (own_ && own_->error()) {
@@ -91,9 +89,7 @@ Result<void> HttpsService::choose(bool is_enabled) {
   if (is_enabled && !chosen.retry.is_rate_limited) {
     chosen.retry.retry_at = {};
   }
-  if (auto saved = save_state(folder_, chosen); !saved) {
-    return saved;
-  }
+  HEARTH_TRY(save_state(folder_, chosen));
   state_ = std::move(chosen);
   state_error_.reset();
   logs::info(is_enabled ? "https.enabled" : "https.disabled", "the owner has switched HTTPS");
@@ -112,9 +108,7 @@ Result<void> HttpsService::renew() {
   if (!asked.retry.is_rate_limited) {
     asked.retry.retry_at = {};
   }
-  if (auto saved = save_state(folder_, asked); !saved) {
-    return saved;
-  }
+  HEARTH_TRY(save_state(folder_, asked));
   state_ = std::move(asked);
   update();
   return {};

@@ -72,9 +72,7 @@ Result<void> save_interfaces(const LanChoice& choice, const std::string& interfa
   const auto last = last_interfaces_of(choice);
   if (!read_choice(file_before_off(choice)) ||
       (interfaces == LanChoice::off && last != interfaces_in(file_before_off(choice), "auto"))) {
-    if (auto saved = save_choice(file_before_off(choice), last + '\n'); !saved) {
-      return saved;
-    }
+    HEARTH_TRY(save_choice(file_before_off(choice), last + '\n'));
   }
   return save_choice(choice.file, interfaces + '\n');
 }
@@ -102,9 +100,7 @@ Result<void> LanFront::start() {
 }
 
 Result<void> LanFront::choose(const std::string& interfaces) {
-  if (auto saved = save_interfaces(choice_, interfaces); !saved) {
-    return saved;
-  }
+  HEARTH_TRY(save_interfaces(choice_, interfaces));
   choice_.interface = interfaces;
   if (choice_.is_on()) {
     last_interface_ = interfaces;

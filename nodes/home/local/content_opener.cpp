@@ -31,11 +31,8 @@ Result<OpenedContent> as_original(const ContentOrder& order,
   auto header = order.header;
   if (order.source.art_file) {
     header.size = file->identity().size;
-    const auto head = file->read_now(0, std::min<std::uint64_t>(header.size, 16));
-    if (!head) {
-      return head.error();
-    }
-    header.mime = picture_type_of(head.value()).mime;
+    HEARTH_TRY_VALUE(head, file->read_now(0, std::min<std::uint64_t>(header.size, 16)));
+    header.mime = picture_type_of(head).mime;
   }
   return OpenedContent{std::move(header), file};
 }

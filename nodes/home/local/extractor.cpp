@@ -285,9 +285,7 @@ Result<Bytes> Extractor::extract(const Job& job, std::any& worker) {
   if (!bytes && bytes.error().code == ErrorCode::stopping && !stop_.stop_requested()) {
     bytes = ask();  // The worker retired between two tasks.
   }
-  if (const auto same = job.file->check_unchanged(); !same) {
-    return same.error();
-  }
+  HEARTH_TRY(job.file->check_unchanged());
   if (bytes && bytes.value().empty() && job.task == ProbeTask::art) {
     return Error{ErrorCode::item_gone, "there is no cover in the file"};
   }

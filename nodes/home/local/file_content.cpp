@@ -123,18 +123,13 @@ Result<std::shared_ptr<FileContent>> FileContent::open(const StreamSource& sourc
   auto& file = std::get<MediaFile>(opened);
   if (const auto& facts = source.item.details.film;
       facts.role == VideoRole::motion && facts.motion.size != 0) {
-    if (const auto kept = keep_only_motion(facts.motion, file); !kept) {
-      return kept.error();
-    }
+    HEARTH_TRY(keep_only_motion(facts.motion, file));
   }
   static_cast<void>(::posix_fadvise(file.fd.get(), 0, 0, POSIX_FADV_SEQUENTIAL));
   auto content = std::make_shared<FileContent>(std::move(file), disk);
   for (const auto& each : source.more) {
-    const auto other = open(each, disk);
-    if (!other) {
-      return other.error();
-    }
-    content->more_.push_back(other.value());
+    HEARTH_TRY_VALUE(other, open(each, disk));
+    content->more_.push_back(other);
   }
   return content;
 }
@@ -181,9 +176,7 @@ Result<Bytes> FileContent::read_now(std::uint64_t offset, std::size_t bytes) con
     have += static_cast<std::size_t>(got);
   }
   // The check comes after the read, so it sees whatever changed these bytes.
-  if (const auto same = check_unchanged(); !same) {
-    return same.error();
-  }
+  HEARTH_TRY(check_unchanged());
   return chunk;
 }
 
@@ -213,12 +206,8 @@ Result<void> FileContent::send_now(int socket, std::uint64_t offset, std::uint64
 
 Result<void> FileContent::send_range(int socket, std::uint64_t offset, std::uint64_t end) const {
   while (offset < end) {
-    if (auto writable = wait_until_writable(socket); !writable) {
-      return writable;
-    }
-    if (auto same = check_unchanged(); !same) {
-      return same;
-    }
+    HEARTH_TRY(wait_until_writable(socket));
+    HEARTH_TRY(check_unchanged());
     const auto sent = send_some(socket, fd(), offset, std::min(end - offset, sendfile_bytes_max));
     if (sent > 0) {
       offset += static_cast<std::uint64_t>(sent);

@@ -64,8 +64,9 @@ Task<> answer_listener(const ScrobbleContext& context, const home::AccessCaller&
 }
 
 Result<std::string> sole_text(const http::Request& request, const char* name) {
-  const auto body = gateway::json_body(request, {{name, gateway::JsonMember::Type::text, true}});
-  return body ? Result<std::string>(text_in(body.value(), name)) : body.error();
+  HEARTH_TRY_VALUE(body,
+                   gateway::json_body(request, {{name, gateway::JsonMember::Type::text, true}}));
+  return text_in(body, name);
 }
 
 }  // namespace

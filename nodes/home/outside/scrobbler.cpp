@@ -146,10 +146,7 @@ ScrobbleStatus Scrobbler::status(const AccountId& account) const {
 
 Result<void> Scrobbler::give_token(const AccountId& account, std::string_view typed,
                                    const std::stop_token& stop) {
-  const auto token = read_credential(typed, "ListenBrainz token");
-  if (!token) {
-    return token.error();
-  }
+  HEARTH_TRY_VALUE(token, read_credential(typed, "ListenBrainz token"));
   // The file may name a private server, whose tokens must not go to ListenBrainz.
   for (const auto* file : {scrobble_settings_file, scrobble_server_file}) {
     if (const auto saved = read_choice(data_ / file); !saved) {
@@ -162,7 +159,7 @@ Result<void> Scrobbler::give_token(const AccountId& account, std::string_view ty
   }
   const auto server = status(account).server;
   const auto answer = ask_({.url = server + "/1/validate-token",
-                            .authorization = "Token " + token.value(),
+                            .authorization = "Token " + token,
                             .budget = token_check_patience,
                             .bytes_max = scrobble_answer_bytes_max,
                             .stop = stop});
@@ -173,11 +170,9 @@ Result<void> Scrobbler::give_token(const AccountId& account, std::string_view ty
   }
   constexpr std::size_t user_bytes_max = 128;
   const auto user = home::clean_text(text_in(verdict, "user_name"), user_bytes_max);
-  if (auto made = make_folder(folder_of(account)); !made) {
-    return made;
-  }
+  HEARTH_TRY(make_folder(folder_of(account)));
   auto changed = change([&](Settings& settings) {
-    settings.credentials[account] = {server, token.value(), user};
+    settings.credentials[account] = {server, token, user};
   });
   const std::lock_guard lock(mutex_);
   if (const auto queue = queues_.find(account); changed && queue != queues_.end()) {
@@ -201,9 +196,7 @@ Result<void> Scrobbler::remove_token(const AccountId& account) {
 
 Result<void> Scrobbler::name_server(std::string_view typed) {
   const auto server = read_server(typed);
-  if (!server) {
-    return server.error();
-  }
+  HEARTH_TRY(server);
   const auto named = change([&server](Settings& settings) { settings.server = server.value(); });
   const std::lock_guard changing(changing_);
   return named ? save_server(settings_.server) : named;

@@ -147,11 +147,8 @@ Result<Json> title_details(TmdbClient& tmdb, bool is_series, std::uint32_t id) {
   }
   if (details && !details.value().empty() && text_in(details.value(), "overview").empty() &&
       !tmdb.speaks_english()) {
-    auto english = details_or_none(tmdb, path, tmdb_fallback_language);
-    if (!english) {
-      return english;
-    }
-    details.value()["overview"] = text_in(english.value(), "overview");
+    HEARTH_TRY_VALUE(english, details_or_none(tmdb, path, tmdb_fallback_language));
+    details.value()["overview"] = text_in(english, "overview");
   }
   return details;
 }
@@ -173,11 +170,8 @@ Result<void> fill_in_english_plots(TmdbClient& tmdb, const std::string& season_p
   if (tmdb.speaks_english() || std::ranges::none_of(episodes, lacks_plot)) {
     return {};
   }
-  const auto season = details_or_none(tmdb, season_path, tmdb_fallback_language);
-  if (!season) {
-    return season.error();
-  }
-  auto english = episodes_in(season.value());
+  HEARTH_TRY_VALUE(season, details_or_none(tmdb, season_path, tmdb_fallback_language));
+  auto english = episodes_in(season);
   for (auto& each : episodes) {
     if (lacks_plot(each)) {
       each.second["overview"] = text_in(english[each.first], "overview");
@@ -263,26 +257,20 @@ void delete_answer(const fs::path& root, const std::string& folder) {
 
 Result<TmdbAnswer> fetch_answer(TmdbClient& tmdb, const fs::path& root,
                                 const home::FilmQuery& query, std::uint32_t id, bool is_picked) {
-  const auto found = id != 0 ? Result<std::uint32_t>(id) : find_match(tmdb, query);
-  if (!found) {
-    return found.error();
-  }
-  const auto details = found.value() == 0 ? Result<Json>(Json::object())
-                                          : title_details(tmdb, query.is_series, found.value());
-  if (!details) {
-    return details.error();
-  }
+  HEARTH_TRY_VALUE(found, id != 0 ? Result<std::uint32_t>(id) : find_match(tmdb, query));
+  HEARTH_TRY_VALUE(details, found == 0 ? Result<Json>(Json::object())
+                                       : title_details(tmdb, query.is_series, found));
   const auto folder = to_text(seal::random_id<ItemId>());
   const auto& language = tmdb.language();
-  AnswerWriter writer(tmdb, root,
-                      {key_of(query), folder, tmdb_title_of(details.value()), is_picked ? id : 0,
-                       language, wall_now()});
+  AnswerWriter writer(
+      tmdb, root,
+      {key_of(query), folder, tmdb_title_of(details), is_picked ? id : 0, language, wall_now()});
   writer.answer().match.plot.clear();
   if (writer.answer().match.id != 0) {
     const std::string stem = query.is_series ? "tvshow" : "movie";
-    writer.add(stem + ".nfo", title_nfo(details.value(), query.is_series, country_of(language)));
-    writer.add_picture(stem + ".jpg", details.value(), "poster");
-    writer.add_picture("fanart.jpg", details.value(), "backdrop");
+    writer.add(stem + ".nfo", title_nfo(details, query.is_series, country_of(language)));
+    writer.add_picture(stem + ".jpg", details, "poster");
+    writer.add_picture("fanart.jpg", details, "backdrop");
   }
   auto answer = writer.finish();
   if (!answer) {
@@ -295,16 +283,11 @@ Result<TmdbAnswer> fetch_episodes(TmdbClient& tmdb, const fs::path& root, TmdbAn
                                   const std::set<home::EpisodeNumbers>& episodes) {
   const auto number = episodes.begin()->season;
   const auto path = fmt::format("{}/season/{}", tmdb_path(true, answer.match.id), number);
-  const auto season = details_or_none(tmdb, path);
-  if (!season) {
-    return season.error();
-  }
-  auto known = episodes_in(season.value());
-  if (const auto filled = fill_in_english_plots(tmdb, path, known); !filled) {
-    return filled.error();
-  }
+  HEARTH_TRY_VALUE(season, details_or_none(tmdb, path));
+  auto known = episodes_in(season);
+  HEARTH_TRY(fill_in_english_plots(tmdb, path, known));
   AnswerWriter writer(tmdb, root, std::move(answer));
-  writer.add_picture(season_poster_name(number), season.value(), "poster");
+  writer.add_picture(season_poster_name(number), season, "poster");
   for (const auto& wanted : episodes) {
     const auto stem = episode_stem(wanted);
     writer.answer().episodes.insert(stem);

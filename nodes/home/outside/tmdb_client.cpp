@@ -86,11 +86,8 @@ Result<Json> TmdbClient::get(const std::string& path, const std::string& languag
   } else {
     request.url += "&api_key=" + percent_encoded(access_.key);
   }
-  const auto body = fetch(std::move(request));
-  if (!body) {
-    return body.error();
-  }
-  auto json = input::json_or_null<Json>(body.value());
+  HEARTH_TRY_VALUE(body, fetch(std::move(request)));
+  auto json = input::json_or_null<Json>(body);
   if (!json.is_object()) {
     return Error{ErrorCode::message_malformed, "TMDB has answered with something that is no JSON"};
   }

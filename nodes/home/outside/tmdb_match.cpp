@@ -92,11 +92,8 @@ Result<TmdbTitles> search_pages(TmdbClient& tmdb, const home::FilmQuery& query,
   for (std::uint32_t page = 1; page <= search_pages_max; ++page) {
     const auto answer =
         tmdb.get(search_path(search) + (page == 1 ? "" : fmt::format("&page={}", page)), language);
-    const auto titles = titles_in(answer, "results");
-    if (!titles) {
-      return titles.error();
-    }
-    for (const auto& title : titles.value()) {
+    HEARTH_TRY_VALUE(titles, titles_in(answer, "results"));
+    for (const auto& title : titles) {
       if (std::ranges::count(fitting, title.id, &TmdbTitle::id) == 0) {  // Pages may overlap.
         fitting.push_back(title);
       }
@@ -145,9 +142,7 @@ Result<std::uint32_t> find_match(TmdbClient& tmdb, const home::FilmQuery& query)
   if (found && found.value().empty() && query.id.empty() && !tmdb.speaks_english()) {
     found = search_fitting(tmdb, query, tmdb_fallback_language);
   }
-  if (!found) {
-    return found.error();
-  }
+  HEARTH_TRY(found);
   return found.value().size() == 1 ? found.value().front().id : 0;
 }
 

@@ -82,16 +82,12 @@ Result<void> change_access(const TmdbContext& context, const http::Request& requ
   if (request.method == "DELETE") {
     return context.service.set_access({"", access.language});
   }
-  const auto body = gateway::json_body(request, {{"key"}, {"language"}});
-  if (!body) {
-    return body.error();
-  }
-  const bool has_key = body.value().contains("key");
-  const auto key = has_key ? read_credential(text_in(body.value(), "key"), "TMDB key") : access.key;
-  const auto language = read_tmdb_language(body.value().value("language", access.language));
-  if (!key || !language) {
-    return key ? language.error() : key.error();
-  }
+  HEARTH_TRY_VALUE(body, gateway::json_body(request, {{"key"}, {"language"}}));
+  const bool has_key = body.contains("key");
+  const auto key = has_key ? read_credential(text_in(body, "key"), "TMDB key") : access.key;
+  const auto language = read_tmdb_language(body.value("language", access.language));
+  HEARTH_TRY(key);
+  HEARTH_TRY(language);
   if (key.value().empty()) {
     return Error{ErrorCode::value_invalid, "the lookup is off: give your TMDB key to turn it on"};
   }

@@ -150,9 +150,7 @@ MatchStatus TmdbService::status_of(const std::string& key) const {
 }
 
 Result<void> TmdbService::set_access(const TmdbAccess& access) {
-  if (auto saved = save_access(data_, access); !saved) {
-    return saved;
-  }
+  HEARTH_TRY(save_access(data_, access));
   thread_ = {};
   Lock lock(mutex_);
   const bool is_switched = access_.key.empty() != access.key.empty();

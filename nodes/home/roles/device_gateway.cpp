@@ -38,11 +38,8 @@ DeviceGateway::~DeviceGateway() {
 }
 
 Result<std::unique_ptr<DeviceGateway>> DeviceGateway::start(const account::Places& places) {
-  auto own = account::open_device(places);
-  if (!own) {
-    return own.error();
-  }
-  std::unique_ptr<DeviceGateway> started(new DeviceGateway(std::move(own.value())));
+  HEARTH_TRY_VALUE(own, account::open_device(places));
+  std::unique_ptr<DeviceGateway> started(new DeviceGateway(std::move(own)));
   // Commands treat SIGPIPE as "the reader has seen enough". The new threads inherit this mask, so
   // that a broken socket cannot be mistaken for that.
   sigset_t broken_pipe;
@@ -52,9 +49,7 @@ Result<std::unique_ptr<DeviceGateway>> DeviceGateway::start(const account::Place
   ::pthread_sigmask(SIG_BLOCK, &broken_pipe, &before);
   const auto served = started->serve();
   ::pthread_sigmask(SIG_SETMASK, &before, nullptr);
-  if (!served) {
-    return served.error();
-  }
+  HEARTH_TRY(served);
   return started;
 }
 
@@ -70,11 +65,8 @@ Result<void> DeviceGateway::serve() {
   options.capability_secret = seal::random_secret();
   options.post = [&state](client::UiQuestion question) { state.input.post(std::move(question)); };
   options.account = {self.id, ask, [id = self.id] { return id; }, ask};
-  auto listening = gateway::Gateway::listen(std::move(options));
-  if (!listening) {
-    return listening.error();
-  }
-  state.http = std::move(listening.value());
+  HEARTH_TRY_VALUE(listening, gateway::Gateway::listen(std::move(options)));
+  state.http = std::move(listening);
 
   const Membership member{self, state.own.nodes, nearest_region(state.own.nodes, self.id), {}};
   auto homes = node_actor<client::ClientMachine>(
@@ -85,8 +77,8 @@ Result<void> DeviceGateway::serve() {
   state.node.emplace(self, Role::client, member.nodes,
                      std::vector{std::move(homes), state.directories.actor(member)});
   state.http->serve();
-  const auto listed = account::own_account(state.directories);
-  return listed ? Result<void>() : listed.error();
+  HEARTH_TRY(account::own_account(state.directories));
+  return {};
 }
 
 std::string DeviceGateway::url() const {

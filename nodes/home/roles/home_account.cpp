@@ -24,11 +24,8 @@ Result<client::AccountReply> ask_beside(const NodeId& home, const account::Place
   if (!is_there(std::filesystem::path(places.data) / "identity")) {
     return no_device_here();
   }
-  const auto own = account::open_device(places);
-  if (!own) {
-    return own.error();
-  }
-  auto session = account::quiet_session_of(own.value(), places.stop);
+  HEARTH_TRY_VALUE(own, account::open_device(places));
+  auto session = account::quiet_session_of(own, places.stop);
   auto listed = session.ask<client::DevicesListed>(client::ListDevices{}, account::patience);
   if (!listed) {
     return listed.error().code == ErrorCode::device_unknown ? no_device_here() : listed.error();

@@ -76,9 +76,7 @@ Result<void> check_data_disk(const fs::path& data, bool is_for_unit) {
 }
 
 Result<void> init_standalone_home(const fs::path& data) {
-  if (const auto identity = init_node_folder(data, "home"); !identity) {
-    return identity.error();
-  }
+  HEARTH_TRY(init_node_folder(data, "home"));
   return is_cluster_member(data) || is_standalone_home(data)
              ? Result<void>()
              : write_file(data / "standalone", std::string_view(""), 0600);

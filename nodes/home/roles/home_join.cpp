@@ -52,30 +52,20 @@ Result<JoinedAccount> found_account(const JoinRequest& request, const account::J
   if (!is_there(folder / "chain") && !is_there(folder / "login")) {
     account::forget_cluster(folder);
   }
-  auto opened =
-      account::open_or_make_device({folder, {}, {}, invitation_text(request.invitation), stop});
-  if (!opened) {
-    return opened.error();
-  }
-  auto& own = opened.value();
+  HEARTH_TRY_VALUE(own, account::open_or_make_device(
+                            {folder, {}, {}, invitation_text(request.invitation), stop}));
   own.memory.keep = [&](const chain::ChainPin& pin) {
     if (const auto saved = save_chain_pin(folder, pin); !saved) {
       observer.warning(saved.error());
     }
   };
   DirectorySession session(own.identity, Role::client, own.nodes, own.memory, stop);
-  const auto made = account::open_new_account(session, own, new_account_of(request, own));
-  if (!made) {
-    return made.error();
-  }
+  HEARTH_TRY_VALUE(made, account::open_new_account(session, own, new_account_of(request, own)));
   if (is_there(request.recovery_key_file)) {
     observer.account_created(request.recovery_key_file);
   }
-  if (const auto enrolled = account::enrol_local_node(session, own, home, request.data);
-      !enrolled) {
-    return enrolled.error();
-  }
-  return JoinedAccount{visible_name(*request.new_account), made.value().account};
+  HEARTH_TRY(account::enrol_local_node(session, own, home, request.data));
+  return JoinedAccount{visible_name(*request.new_account), made.account};
 }
 
 /// The manager beside a revoked home can enrol it anew, unless that is revoked too, or belongs to
@@ -102,14 +92,10 @@ Result<JoinedAccount> found_again(JoinRequest request, const account::Joiner& ho
 /// `folder` has the keys and the cluster with which the home joins.
 Result<JoinedAccount> pair_or_found(const JoinRequest& request, const fs::path& folder,
                                     const JoinObserver& observer, const std::stop_token& stop) {
-  const auto identity = load_identity(folder / "identity");
-  if (!identity) {
-    return identity.error();
-  }
+  HEARTH_TRY_VALUE(identity, load_identity(folder / "identity"));
   constexpr auto kind = directory::DeviceKind::home;
-  const account::Joiner home{
-      identity.value(), Role::home, kind,
-      account::joining_device_name(request.home_name, kind, identity.value().id)};
+  const account::Joiner home{identity, Role::home, kind,
+                             account::joining_device_name(request.home_name, kind, identity.id)};
   if (!request.new_account) {
     return pair_home(folder, home, observer, stop);
   }
@@ -121,11 +107,8 @@ Result<JoinedAccount> pair_or_found(const JoinRequest& request, const fs::path& 
 
 Result<seal::SecretKey> stored_recovery_key(const fs::path& file) {
   constexpr std::size_t file_bytes_max = 1024;
-  const auto text = read_trimmed_file(file, file_bytes_max);
-  if (!text) {
-    return text.error();
-  }
-  const auto key = seal::read_recovery_key(text.value());
+  HEARTH_TRY_VALUE(text, read_trimmed_file(file, file_bytes_max));
+  const auto key = seal::read_recovery_key(text);
   return key ? Result<seal::SecretKey>(*key)
              : Error{ErrorCode::already_exists,
                      file.string() + " holds no recovery key: move it aside"};

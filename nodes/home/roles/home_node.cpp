@@ -298,23 +298,17 @@ class HomeNode::Impl {
       api.port = 0;
       listening = gateway::ApiServer::listen(loop_, *source_, std::move(api));
     }
-    if (!listening) {
-      return listening.error();
-    }
+    HEARTH_TRY(listening);
     api_ = std::move(listening.value());
     address_.port = api_->port();
     address_.url = "http://" + to_text(seal::Endpoint{options_.http.host, address_.port});
     // A full disk must not keep the home from playing. A command then says what is missing.
     static_cast<void>(save_api_address(options_.node.data, address_.url, address_.token));
-    if (auto started = phones_->start(); !started) {
-      return started;
-    }
+    HEARTH_TRY(phones_->start());
     address_.lan_origin = phones_->origin();
     address_.vpn_origin = phones_->vpn_url();
     address_.missing_interfaces = phones_->missing();
-    if (auto started = https_->start(api_->public_handler()); !started) {
-      return started;
-    }
+    HEARTH_TRY(https_->start(api_->public_handler()));
     awake_.emplace(loop_, observer_.use, [this] {
       return (streams_->content().has_streamed() || lan_->renderers().is_playing()) &&
              options_.keeps_awake;

@@ -75,9 +75,8 @@ Result<void> HomeRunner::run() {
     }
     if (ended) {
       options_.node.is_log_read_only = false;
-    } else if (auto recovered = recover_from(ended.error()); !recovered) {
-      return recovered;
     }
+    HEARTH_TRY(ended ? Result<void>() : recover_from(ended.error()));
     if (!is_there(options_.node.data / "role")) {  // The next node would be a new, empty home.
       return folder_is_gone(options_.node.data);
     }

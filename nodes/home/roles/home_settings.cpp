@@ -271,11 +271,8 @@ Schema home_schema() {
 Result<HomeOptions> home_options_without_media(const Settings& settings) {
   HomeOptions options;
   options.settings = settings;
-  auto node = node_options(settings);
-  if (!node) {
-    return node.error();
-  }
-  options.node = std::move(node.value());
+  HEARTH_TRY_VALUE(node, node_options(settings));
+  options.node = std::move(node);
   options.node.is_standalone =
       settings.origin("node.cluster") == "default" && is_standalone_home(options.node.data);
   options.media_origin = settings.origin("home.media");
@@ -283,39 +280,24 @@ Result<HomeOptions> home_options_without_media(const Settings& settings) {
                              settings.origin("node.node_list") != "default";
   for (const auto read : {read_account_settings, read_http_settings, read_library_settings,
                           read_media_roots, read_phone_settings, read_tv_app_settings}) {
-    if (const auto done = read(settings, options); !done) {
-      return done.error();
-    }
+    HEARTH_TRY(read(settings, options));
   }
-  const auto lan = lan_options(settings, "home");
-  if (!lan) {
-    return lan.error();
-  }
-  options.lan = lan.value();
+  HEARTH_TRY_VALUE(lan, lan_options(settings, "home"));
+  options.lan = lan;
   options.lan.dlna_file = options.node.data / "dlna";
   options.lan.dlna_fixed_by = fixing_origin(settings.origin("home.dlna"));
   options.lan.is_dlna_flag = settings.origin("home.dlna").starts_with("--");
-  const auto direct = home_direct_options(settings);
-  if (!direct) {
-    return direct.error();
-  }
-  options.direct = direct.value();
-  const auto https = https_options(settings);
-  if (!https) {
-    return https.error();
-  }
-  options.https = https.value();
+  HEARTH_TRY_VALUE(direct, home_direct_options(settings));
+  options.direct = direct;
+  HEARTH_TRY_VALUE(https, https_options(settings));
+  options.https = https;
   return options;
 }
 
 Result<HomeOptions> home_options(const Settings& settings) {
   auto options = home_options_without_media(settings);
-  if (!options) {
-    return options;
-  }
-  if (const auto fits = check_https_options(options.value().https); !fits) {
-    return fits.error();
-  }
+  HEARTH_TRY(options);
+  HEARTH_TRY(check_https_options(options.value().https));
   const auto& data = options.value().node.data;
   auto& media = options.value().media;
   for (const auto& folder : settings.list("home.media")) {

@@ -70,9 +70,7 @@ Result<void> LanServices::start(http::EventLoop& loop, media::MediaSource& sourc
   shown_.emplace(loop, source, *household_);
   server_.emplace(dlna::PermanentServer::Parts{loop, glib_, *shown_, *household_, *networks_},
                   options, [this] { return visits_->current() != nullptr; });
-  if (auto started = server_->start(setting); !started) {
-    return started;
-  }
+  HEARTH_TRY(server_->start(setting));
   renderers_ = std::make_unique<renderer::RendererService>(
       renderer::PlayerContext{loop, glib_, source, options.profiles_file});
   auto& renderers = *renderers_;

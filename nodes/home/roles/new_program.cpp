@@ -35,11 +35,8 @@ Result<void> try_program(std::vector<std::string> command, StopSource& stop) {
   // Its standard input is the one descriptor that it inherits and has no other use for.
   const UniqueFd ready(::memfd_create("ready", MFD_CLOEXEC));
   command.insert(command.end(), {"--ready-fd", "0"});
-  const auto run = sandbox::run_program(std::move(command), upgraded_environment(), ready.get());
-  if (!run) {
-    return run.error();
-  }
-  const auto& trial = run.value();
+  HEARTH_TRY_VALUE(trial,
+                   sandbox::run_program(std::move(command), upgraded_environment(), ready.get()));
   const auto deadline = steady_now() + trial_patience;
   while (sandbox::last_bytes(ready, 1).empty()) {
     if (const auto status = trial.child->exit_status()) {
@@ -72,9 +69,7 @@ Error become_new_program(const std::filesystem::path& program, const HomeOptions
   if (options.node.is_standalone) {
     command.emplace_back("--standalone");
   }
-  if (const auto tried = try_program(command, stop); !tried) {
-    return tried.error();
-  }
+  HEARTH_TRY(try_program(command, stop));
   ::close_range(STDERR_FILENO + 1, ~0U, CLOSE_RANGE_CLOEXEC);
   setup::pass_on_held_inputs(command);
   auto environment = upgraded_environment();

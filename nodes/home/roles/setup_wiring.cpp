@@ -36,11 +36,8 @@ Result<void> forget_remembered_folders(const fs::path& data) {
   if (!is_there(data / joined_file)) {
     return {};
   }
-  const auto bytes = read_file(data / joined_file, file_bytes_max);
-  if (!bytes) {
-    return bytes.error();
-  }
-  std::istringstream lines(std::string(bytes.value().begin(), bytes.value().end()));
+  HEARTH_TRY_VALUE(bytes, read_file(data / joined_file, file_bytes_max));
+  std::istringstream lines(std::string(bytes.begin(), bytes.end()));
   std::string kept;
   for (std::string line; std::getline(lines, line);) {
     if (!line.starts_with("home.media = [") || !line.ends_with(']')) {

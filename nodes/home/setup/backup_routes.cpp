@@ -46,8 +46,9 @@ nlohmann::ordered_json backups_json(const fs::path& data) {
 }
 
 Result<std::string> path_in_body(const http::Request& request) {
-  const auto body = gateway::json_body(request, {{"path", gateway::JsonMember::Type::text, true}});
-  return body ? Result<std::string>(body.value().value("path", "")) : body.error();
+  HEARTH_TRY_VALUE(body,
+                   gateway::json_body(request, {{"path", gateway::JsonMember::Type::text, true}}));
+  return body.value("path", "");
 }
 
 /// The setup link has the rights of the local token, but crosses a network without encryption.
@@ -140,9 +141,7 @@ void BackupRoutes::choose_folder(const http::ExchangePtr& exchange) {
   read_disk<fs::path>(
       disk_, exchange,
       [typed = path_in_body(exchange->request()), status]() -> Result<fs::path> {
-        if (!typed) {
-          return typed.error();
-        }
+        HEARTH_TRY(typed);
         if (typed.value().empty()) {
           return status.data / "backups";
         }

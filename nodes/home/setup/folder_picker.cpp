@@ -202,18 +202,15 @@ Result<fs::path> best_reading(const std::string& typed, const fs::path& home,
 
 /// The readable folder that `typed` names, without symlinks.
 Result<fs::path> folder_below_roots(const std::string& typed, const Folders& roots) {
-  const auto path = best_reading(typed, user_places().home, &roots);
-  if (!path) {
-    return path.error();
-  }
+  HEARTH_TRY_VALUE(path, best_reading(typed, user_places().home, &roots));
   // Resolved up to the part that exists, so that an error tells nothing of what is outside.
   std::error_code failed;
-  const auto real = fs::weakly_canonical(path.value(), failed);
+  const auto real = fs::weakly_canonical(path, failed);
   if (failed || !is_below_real_roots(real, roots)) {
     return outside_roots();
   }
   const auto why = try_opening(real);
-  return why ? Result<fs::path>(unusable(path.value(), why)) : real;
+  return why ? Result<fs::path>(unusable(path, why)) : real;
 }
 
 }  // namespace
@@ -288,12 +285,10 @@ Result<Folders> chosen_folders(const std::vector<std::string>& typed, const Fold
   Folders folders;
   for (const auto& text : typed) {
     const auto known = std::ranges::find(served, text, folder_text);
-    auto folder = known == served.end() ? typed_folder(text, home) : Result<fs::path>(*known);
-    if (!folder) {
-      return folder.error();
-    }
-    if (std::ranges::count(folders, folder.value()) == 0) {
-      folders.push_back(std::move(folder.value()));
+    HEARTH_TRY_VALUE(folder,
+                     known == served.end() ? typed_folder(text, home) : Result<fs::path>(*known));
+    if (std::ranges::count(folders, folder) == 0) {
+      folders.push_back(std::move(folder));
     }
   }
   return folders;
@@ -414,11 +409,8 @@ Result<fs::path> folder_to_add(const std::string& typed, const Folders& roots,
 
 Result<fs::path> path_below_roots(const std::string& typed, const Folders& roots,
                                   const OwnFolders& own) {
-  const auto path = best_reading(typed, user_places().home, &roots);
-  if (!path) {
-    return path.error();
-  }
-  const auto real = real_path(path.value());
+  HEARTH_TRY_VALUE(path, best_reading(typed, user_places().home, &roots));
+  const auto real = real_path(path);
   // A symlink is left if its target is missing, which the answer must not tell.
   bool has_link = false;
   std::error_code ignored;

@@ -32,15 +32,12 @@ Result<std::string> hold_input(const std::string& path, std::size_t bytes_max) {
     const int held = is_descriptor_path(path) ? ::open(path.c_str(), O_RDONLY | O_CLOEXEC) : -1;
     return held < 0 ? path : own_descriptors() + std::to_string(held);
   }
-  const auto bytes = read_file(path, bytes_max);
-  if (!bytes) {
-    return bytes.error();
-  }
-  if (bytes.value().empty()) {
+  HEARTH_TRY_VALUE(bytes, read_file(path, bytes_max));
+  if (bytes.empty()) {
     return path;  // Its reader says so, under the name that the owner gave.
   }
   const int held = ::memfd_create("input", MFD_CLOEXEC);  // It is never closed.
-  if (held < 0 || ::fchmod(held, 0600) != 0 || !write_all_bytes(held, bytes.value())) {
+  if (held < 0 || ::fchmod(held, 0600) != 0 || !write_all_bytes(held, bytes)) {
     return file_error(errno, path, "cannot keep");
   }
   return own_descriptors() + std::to_string(held);

@@ -147,12 +147,9 @@ Result<void> HomeSetup::confirm_recovery_key() {
 }
 
 Result<void> HomeSetup::set_autostart(bool is_on) {
-  const auto state = ports_.set_autostart(is_on);
-  if (!state) {
-    return state.error();
-  }
+  HEARTH_TRY_VALUE(state, ports_.set_autostart(is_on));
   const std::lock_guard lock(mutex_);
-  status_.autostart = state.value();
+  status_.autostart = state;
   return {};
 }
 

@@ -31,15 +31,12 @@ http::Response exported_part(const nlohmann::json& body, const AskOutside& ask,
 
 Result<http::Response> exported_database(const std::string& typed, const SetupStatus& status,
                                          bool is_rooted) {
-  const auto path = is_rooted ? path_below_roots(typed, status.roots, own_folders(status.data))
-                              : typed_path(typed, user_places().home);
-  if (!path) {
-    return path.error();
-  }
+  HEARTH_TRY_VALUE(path, is_rooted ? path_below_roots(typed, status.roots, own_folders(status.data))
+                                   : typed_path(typed, user_places().home));
   // A path below the roots was checked without symlinks, and must not be resolved again.
   std::error_code unresolved;
-  const auto real = is_rooted ? path.value() : std::filesystem::canonical(path.value(), unresolved);
-  auto text = moving::export_database(unresolved ? path.value() : real, status.data);
+  const auto real = is_rooted ? path : std::filesystem::canonical(path, unresolved);
+  auto text = moving::export_database(unresolved ? path : real, status.data);
   if (!text) {
     return Error{ErrorCode::value_invalid, text.error().detail};
   }

@@ -93,16 +93,12 @@ http::Response refusal(const Error& error) {
 Result<Folders> chosen_media(const std::vector<std::string>& typed, const SetupStatus& status,
                              const std::filesystem::path& home) {
   auto chosen = chosen_folders(typed, status.folders, home);
-  if (!chosen) {
-    return chosen;
-  }
+  HEARTH_TRY(chosen);
   for (auto& folder : chosen.value()) {
     if (std::ranges::count(status.folders, folder) != 0) {
       continue;
     }
-    if (const auto fit = check_media_folder(folder, own_folders(status.data)); !fit) {
-      return fit.error();
-    }
+    HEARTH_TRY(check_media_folder(folder, own_folders(status.data)));
     // The scan would take this link for one that somebody has put in the place of a folder.
     if (std::error_code ignored; leads_out_of_roots(folder, status.roots)) {
       const auto real = std::filesystem::canonical(folder, ignored);
@@ -113,8 +109,8 @@ Result<Folders> chosen_media(const std::vector<std::string>& typed, const SetupS
 }
 
 Result<std::vector<std::string>> folders_in(const http::Request& request) {
-  const auto body = gateway::json_body(request, {{"folders", MemberType::texts, true}});
-  return body ? Result(body.value().at("folders").get<std::vector<std::string>>()) : body.error();
+  HEARTH_TRY_VALUE(body, gateway::json_body(request, {{"folders", MemberType::texts, true}}));
+  return body.at("folders").get<std::vector<std::string>>();
 }
 
 Result<JoinWish> wish_in(const http::Request& request) {
@@ -136,8 +132,8 @@ Result<JoinWish> wish_in(const http::Request& request) {
     return JoinWish{invitation.value(), std::nullopt};
   }
   const auto name = trimmed_name(body.value().value("account", ""));
-  const auto checked = check_new_name(name);
-  return checked ? Result<JoinWish>(JoinWish{invitation.value(), name}) : checked.error();
+  HEARTH_TRY(check_new_name(name));
+  return JoinWish{invitation.value(), name};
 }
 
 /// SetupRoutes answers on the loop's thread, and hands reads and changes to other threads.
@@ -202,9 +198,7 @@ class SetupRoutes {
         folders_, exchange,
         [typed = folders_in(exchange->request()), known = status.roots,
          home = user_.home]() -> Result<Folders> {
-          if (!typed) {
-            return typed.error();
-          }
+          HEARTH_TRY(typed);
           return typed.value().empty() ? Folders() : chosen_folders(typed.value(), known, home);
         },
         [this, exchange](const Folders& roots) {

@@ -192,9 +192,7 @@ Result<void> Job::spawn(const Options& options) {
                          : start_ffmpeg(options, request_, std::move(command));
   request_.file.reset();
   request_.more_files.clear();
-  if (!process) {
-    return process.error();
-  }
+  HEARTH_TRY(process);
   auto& [output, messages, child] = process.value();
   if (cutter_) {
     static_cast<void>(::fcntl(output.get(), F_SETPIPE_SZ, segment_pipe_bytes));

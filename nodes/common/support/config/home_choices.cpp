@@ -80,11 +80,8 @@ Result<std::string> read_choice_text(const fs::path& file, const HomeChoice* cho
       (choice->form != HomeChoice::paths && choice->form != HomeChoice::path)) {
     return read_text_file(file, choice_bytes_max);
   }
-  const auto bytes = read_file(file, choice_bytes_max);
-  if (!bytes) {
-    return bytes.error();
-  }
-  return std::string(bytes.value().begin(), bytes.value().end());
+  HEARTH_TRY_VALUE(bytes, read_file(file, choice_bytes_max));
+  return std::string(bytes.begin(), bytes.end());
 }
 
 /// No release puts `replaced-*` at the top of the data folder into a backup.

@@ -38,8 +38,8 @@ std::string without_wrapping(std::string_view text) {
 }
 
 Result<Invitation> invitation_in(const std::filesystem::path& file) {
-  const auto text = read_text_file(file, Invitation::text_bytes_max);
-  return text ? parse_invitation(text.value()) : text.error();
+  HEARTH_TRY_VALUE(text, read_text_file(file, Invitation::text_bytes_max));
+  return parse_invitation(text);
 }
 
 }  // namespace

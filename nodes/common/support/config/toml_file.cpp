@@ -12,11 +12,8 @@
 namespace hearth {
 
 Result<toml::table> read_toml_file(const std::filesystem::path& path, std::size_t bytes_max) {
-  const auto text = input::read_text(path, bytes_max);
-  if (!text) {
-    return text.error();
-  }
-  auto parsed = input::parse_toml(text.value());
+  HEARTH_TRY_VALUE(text, input::read_text(path, bytes_max));
+  auto parsed = input::parse_toml(text);
   if (const auto* problem = std::get_if<input::SyntaxProblem>(&parsed)) {
     return Error{ErrorCode::value_invalid,
                  fmt::format("{}:{}: {}", path.string(), problem->line, problem->what)};

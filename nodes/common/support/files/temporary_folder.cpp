@@ -16,11 +16,8 @@ std::filesystem::path temporary_root() {
 
 Result<TemporaryFolder> TemporaryFolder::create(const std::filesystem::path& parent,
                                                 std::string_view prefix) {
-  const auto pattern = absolute_path(parent / (std::string(prefix) + "XXXXXX"));
-  if (!pattern) {
-    return pattern.error();
-  }
-  auto name = pattern.value().string();
+  HEARTH_TRY_VALUE(pattern, absolute_path(parent / (std::string(prefix) + "XXXXXX")));
+  auto name = pattern.string();
   if (::mkdtemp(name.data()) == nullptr) {
     return file_error(errno, parent, "cannot write in");
   }
