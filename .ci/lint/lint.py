@@ -14,10 +14,21 @@ from pathlib import Path
 from clang_tidy import ClangTidy
 from cross_compile import cross_compiles
 from database import Database
-from selection import LANGUAGES, LintError, edited_files, git, is_test, language_of, new_files
+from selection import (
+    LANGUAGES,
+    LintError,
+    edited_files,
+    exempt_files,
+    git,
+    is_test,
+    language_of,
+    new_files,
+)
 
 RUFF_VERSION = "0.16"
 RULES = ".clang-tidy"
+# The `tidy` test runs without the history, so it has a list of the old files that it spares.
+OLD_FILES = Path("tests/tidy/old_files.txt")
 
 
 def passes(*command: str | Path, cwd: Path | None = None) -> bool:
@@ -85,6 +96,12 @@ def lint_npm_package(package: Path, names: list[str]) -> bool:
         return passes(tsc, "--strict", "--noEmit", "--project", config.name) and clean
 
 
+def are_old(names: list[str], exempt: set[str]) -> bool:
+    for name in sorted(set(names) - exempt):
+        print(f"{OLD_FILES}: {name} is no file of the baseline: remove it from this list")
+    return exempt.issuperset(names)
+
+
 def is_cpp(name: str) -> bool:
     return LANGUAGES.get(Path(name).suffix) == "c++"
 
@@ -118,7 +135,9 @@ def main() -> int:
     if not options.all and RULES not in edited:
         files["c++"] = [name for name in files["c++"] if name in edited_cpp]
     files["arm64"] = edited_cpp  # The baseline's files must compile too.
+    files["old files"] = OLD_FILES.read_text().split() if OLD_FILES.exists() else []
     checks: dict[str, Callable[[list[str]], bool]] = {
+        "old files": lambda names: are_old(names, exempt_files(root, options.baseline)),
         "shell": lambda names: passes("shellcheck", "--external-sources", *names),
         "python": lambda names: lint_python(names, options.cache),
         "typescript": lint_typescript,

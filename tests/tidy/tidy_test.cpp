@@ -5,9 +5,12 @@
 
 #include <gtest/gtest.h>
 
+#include "checkout_paths.hpp"
 #include <algorithm>
 #include <cstdlib>
 #include <filesystem>
+#include <fstream>
+#include <iterator>
 #include <map>
 #include <regex.h>
 #include <regex>
@@ -228,6 +231,74 @@ TEST(Tidy, EveryRuleRefusesAnExample) {
   ASSERT_EQ(rules.size(), examples.size());
   for (std::size_t i = 0; i < rules.size(); ++i) {
     EXPECT_TRUE(LinePattern(rules[i].pattern).is_in(examples.begin()[i])) << rules[i].pattern;
+  }
+}
+
+/// The lines of `code`, counted from 1, that return an error for no other reason than that there is
+/// one.
+std::vector<std::size_t> errors_passed_on_by_hand(const std::vector<std::string>& code) {
+  static const std::regex by_hand(
+      R"((\bif \(|;\s*)!([\w.>-]+)(\.ok\(\))?\)\s*\{?\s*return \2\.error\(\);[\s}]*$)");
+  constexpr std::size_t lines_before = 3;  // They hold the condition, and perhaps a comment.
+  std::vector<std::size_t> found;
+  for (std::size_t i = 0; i < code.size(); ++i) {
+    if (!code[i].contains(".error();")) {
+      continue;
+    }
+    std::string text;
+    for (auto line = i - std::min(i, lines_before); line <= i; ++line) {
+      text += code[line];
+    }
+    if (std::regex_search(text, by_hand)) {
+      found.push_back(i + 1);
+    }
+  }
+  return found;
+}
+
+/// old_files.txt names the files of release 0.1 that keep the long form. Only the history tells
+/// which files are that old, and a checkout may lack it, so `./dev lint` verifies the list.
+TEST(Tidy, ErrorsArePassedOnWithTheMacros) {
+  std::ifstream list(std::filesystem::path(HEARTH_SOURCE_DIR) / "tests/tidy/old_files.txt");
+  const std::set<std::string> old_files(std::istream_iterator<std::string>(list), {});
+  const std::regex product("^(actors|messages|nodes|sim|storage)/");
+  for (const auto& file : sources()) {
+    if (!std::regex_search(file.path, product) || old_files.contains(file.path)) {
+      continue;
+    }
+    for (const auto line : errors_passed_on_by_hand(file.code)) {
+      ADD_FAILURE() << file.path << ':' << line << ": " << file.lines[line - 1]
+                    << "\n  pass an error on with HEARTH_TRY or HEARTH_TRY_VALUE, so that an `if` "
+                       "shows where one is handled; if you have moved a file of "
+                       "tests/tidy/old_files.txt, correct its path there";
+    }
+  }
+}
+
+TEST(Tidy, AnErrorThatIsOnlyPassedOnIsFound) {
+  const std::vector<std::string> examples[] = {
+      {"if (!x) { return x.error(); }"},
+      {"if (!x)", "  return x.error();"},
+      {"if (!step.done.ok()) {", "  return step.done.error();"},
+      {"} else if (const auto x = f(); !x) {", "  return x.error();"},
+      {"if (const auto x = f();", "    !x) {", "  ", "  return x.error();"},
+  };
+  for (const auto& code : examples) {
+    EXPECT_EQ(errors_passed_on_by_hand(code), std::vector{code.size()}) << code.front();
+  }
+}
+
+TEST(Tidy, AnErrorThatIsHandledIsAccepted) {
+  const std::vector<std::string> examples[] = {
+      {"HEARTH_TRY(f());"},
+      {"if (!x && x.error().code != ErrorCode::not_found) {", "  return x.error();"},
+      {"if (is_needed &&", "    !x) {", "  return x.error();"},
+      {"if (!x) {", "  undo();", "  return x.error();"},
+      {"if (!x) {", "  return with_remedy(x.error());"},
+      {"if (!may_wait) {", "  return x.error();"},
+  };
+  for (const auto& code : examples) {
+    EXPECT_TRUE(errors_passed_on_by_hand(code).empty()) << code.front();
   }
 }
 

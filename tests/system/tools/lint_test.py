@@ -90,6 +90,13 @@ class SelectionTest(RepositoryTest):
         self.passed.write_text("HEAD\n")
         self.assertIn("SC2086", self.lint(1))
 
+    def test_the_tidy_test_may_spare_only_old_files(self):
+        self.write("tests/tidy/old_files.txt", "nodes/old.hpp\n")
+        self.lint(0)
+        self.write("nodes/new.txt", "")
+        self.write("tests/tidy/old_files.txt", "nodes/new.txt\nnodes/old.hpp\n")
+        self.assertIn("nodes/new.txt is no file of the baseline", self.lint(1))
+
     def test_missing_history_is_an_error(self):
         with self.assertRaisesRegex(LintError, "unshallow"):
             new_files(self.root, "0123abc")
