@@ -64,9 +64,7 @@ class ApiServer::Impl {
                 {.body_bytes_max = api_body_bytes_max, .long_query_path = "/rest/"},
                 options_.observer,
                 options_.aliases});
-    if (!server) {
-      return server.error();
-    }
+    HEARTH_TRY(server);
     server_ = std::move(server.value());
     access_.emplace(options_.token, options_.capability_secret, server_->port());
     ApiContext context{library_, capabilities_, wall_now, {}, options_.lan_url};
@@ -232,9 +230,7 @@ Result<std::unique_ptr<ApiServer>> ApiServer::listen(http::EventLoop& loop,
                                                      media::MediaSource& source,
                                                      ApiOptions options) {
   auto impl = std::make_unique<Impl>(loop, source, std::move(options));
-  if (auto listening = impl->listen(); !listening) {
-    return listening.error();
-  }
+  HEARTH_TRY(impl->listen());
   return std::unique_ptr<ApiServer>(new ApiServer{std::move(impl)});
 }
 

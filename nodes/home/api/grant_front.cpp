@@ -103,7 +103,7 @@ subsonic::Authenticator app_authenticator(http::EventLoop& loop, media::MediaSou
     http::Request sender;
     sender.peer = given.peer;
     sender.is_lan = given.is_lan;
-    check.ask(app_question(given), sender, answer);
+    check.ask(app_question(given), sender).then(answer);
   };
 }
 
@@ -166,13 +166,13 @@ void GrantFront::handle_public(const http::ExchangePtr& exchange) {
 Task<> GrantFront::open_link(std::string token, http::ExchangePtr exchange) {
   const auto& request = exchange->request();
   const auto question = home::question_for(home::GrantKind::link, token);
-  auto link = co_await verify_credential(check_, question, request).result();
+  auto link = co_await check_.ask(question, request).result();
   if (link && !link.value().shown.grants.empty() &&
       waiting_query(request, "/api/v1/shared/" + token)) {
     exchange->mark_authenticated();
     const media::Library library(context_.library, link.value().home);
     co_await watch_grant(loop_, library, link.value().shown.grants.front());
-    link = co_await verify_credential(check_, question, request).result();
+    link = co_await check_.ask(question, request).result();
   }
   if (request.path.starts_with("/s/") && (request.method == "GET" || request.method == "HEAD")) {
     if (link) {
@@ -197,7 +197,7 @@ Task<> GrantFront::open_login(http::ExchangePtr exchange) {
   Result<Verified> login = Error{ErrorCode::login_needed, ""};
   if (const auto token = login_cookie(request, home_)) {
     const auto question = home::question_for(home::GrantKind::login, *token);
-    login = co_await verify_credential(check_, question, request).result();
+    login = co_await check_.ask(question, request).result();
   }
   if (!login) {
     exchange->respond(signed_out_response(request, home_, login.error()));

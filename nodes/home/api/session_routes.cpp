@@ -90,7 +90,7 @@ Task<http::Response> sign_in(CredentialCheck& check, http::Exchange& exchange,
                              const DescribeLogin& describe) {
   const auto& request = exchange.request();
   const auto question = co_await sign_in_question(request);
-  const auto checked = co_await verify_credential(check, question, request).result();
+  const auto checked = co_await check.ask(question, request).result();
   if (!checked && checked.error().code == ErrorCode::login_needed) {
     co_return http::problem(401, "login_needed",
                             "This code has been used or has expired. Get a new one on a "
@@ -115,7 +115,7 @@ Task<http::Response> request_code(CredentialCheck& check, const http::Request& r
   const auto name = co_await browser_name(body);
   const auto code = directory::draw_pairing_code();
   const home::RequestApproval command{code, name};
-  const auto verified = co_await verify_credential(check, command, request);
+  const auto verified = co_await check.ask(command, request);
   const auto& made = verified.shown.grants.at(0);
   auto response = ok({{"code", code},
                       {"request", home::token_of(made)},
@@ -132,7 +132,7 @@ Task<http::Response> tell_revocation(CredentialCheck& check, const http::Request
   if (!login) {
     co_return Error{ErrorCode::value_invalid, R"(the body needs the id of a "login")"};
   }
-  const auto held = co_await verify_credential(check, home::CheckGrant{*login}, request).result();
+  const auto held = co_await check.ask(home::CheckGrant{*login}, request).result();
   if (!held && held.error().code != ErrorCode::login_needed &&
       held.error().code != ErrorCode::too_many_attempts) {
     co_return held.error();
@@ -161,13 +161,6 @@ std::string scope_of(const std::string& person, const std::vector<home::Grant>& 
 }
 
 }  // namespace
-
-Task<Verified> verify_credential(CredentialCheck& check, std::optional<home::AccessCommand> command,
-                                 const http::Request& request) {
-  return Task<Verified>::of_reply([&](media::Reply<Verified> reply) {
-    check.ask(std::move(command), request, std::move(reply));
-  });
-}
 
 http::Response login_session(const http::Router& router, const NodeId& home,
                              const home::Grant& login, const RemotePlay* remote_play) {

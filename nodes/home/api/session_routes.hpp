@@ -15,10 +15,6 @@ namespace hearth::gateway {
 
 inline constexpr const char* session_path = "/api/v1/session";
 
-/// `CredentialCheck::ask` as a task.
-Task<Verified> verify_credential(CredentialCheck& check, std::optional<home::AccessCommand> command,
-                                 const http::Request& request);
-
 /// For the holder of the local token. `access` must outlive the router.
 void add_local_session_routes(http::Router& router, const Access& access, bool is_home);
 

@@ -83,8 +83,8 @@ std::vector<NodeId> issuers(const client::HomesView& view, const std::string& hi
 
 }  // namespace
 
-void CredentialCheck::ask(std::optional<home::AccessCommand> command, const http::Request& request,
-                          media::Reply<Verified> reply) {
+Task<Verified> CredentialCheck::ask(std::optional<home::AccessCommand> command,
+                                    const http::Request& request) {
   const auto source = source_of_peer(request.peer);
   std::optional<home::AccessQuestion> question;
   if (command) {
@@ -93,7 +93,9 @@ void CredentialCheck::ask(std::optional<home::AccessCommand> command, const http
     }
     question = home::AccessQuestion{std::move(*command), request.is_lan};
   }
-  verify(std::move(question), source).then(std::move(reply));
+  return Task<Verified>::of_reply([&](media::Reply<Verified> reply) {
+    verify(std::move(question), source).then(std::move(reply));
+  });
 }
 
 Task<Verified> CredentialCheck::verify(std::optional<home::AccessQuestion> question,

@@ -33,9 +33,8 @@ class CredentialCheck {
   /// Asks `command` for the sender of `request`. No command stands for a malformed
   /// credential. Errors: those of `AccessQuestion`, `too_many_attempts` in place of `login_needed`
   /// once the address has guessed too often, and `overloaded` while too many of its attempts wait.
-  /// An attempt cannot be cancelled, so a wrong guess also counts if its client has left.
-  void ask(std::optional<home::AccessCommand> command, const http::Request& request,
-           media::Reply<Verified> reply);
+  /// Dropping the task cancels no attempt, so a wrong guess also counts if its client has left.
+  Task<Verified> ask(std::optional<home::AccessCommand> command, const http::Request& request);
 
  private:
   Task<Verified> verify(std::optional<home::AccessQuestion> question, std::string source);

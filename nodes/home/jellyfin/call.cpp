@@ -66,9 +66,7 @@ Result<void> Call::check_parameters() const {
 }
 
 Task<gateway::Verified> Call::verify(std::optional<home::AccessCommand> question) const {
-  return Task<gateway::Verified>::of_reply([&](media::Reply<gateway::Verified> reply) {
-    server.check.ask(std::move(question), exchange->request(), std::move(reply));
-  });
+  return server.check.ask(std::move(question), exchange->request());
 }
 
 Task<home::ItemsPage> Call::browse(const home::BrowseItems& query) const {

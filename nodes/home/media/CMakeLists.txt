@@ -11,7 +11,7 @@ hearth_layer(node_media FOLDER nodes/home/media
   HEADERS library.hpp media_source.hpp serve_media.hpp encoding.hpp hls_playlist.hpp playback_plan.hpp
     film_encoding.hpp hls_variants.hpp key_frames.hpp subtitle_timing.hpp track_choice.hpp
     film_plan.hpp whole_fetch.hpp
-    reply_deadline.hpp grant_source.hpp lyrics.hpp
+    grant_source.hpp lyrics.hpp
     play_rule.hpp progress_rule.hpp film_versions.hpp slow_films.hpp
     chapter_rule.hpp play_progress.hpp track_collector.hpp
     archive_files.hpp byte_writer.hpp download.hpp serve_archive.hpp zip_format.hpp

@@ -47,7 +47,7 @@ inline constexpr Millis recent_age_max{30'000};
 
 /// MediaSource is the one way from a protocol to the libraries that one caller may see. A source is
 /// bound to its caller when it is made, and that caller's scope is enforced below it. A protocol
-/// authenticates requests and never filters items.
+/// authenticates requests, never filters items, and asks through `Library`.
 ///
 /// Call it on the thread of the event loop that it shares with the protocol. No call blocks. Each
 /// `reply` is called once on that thread, never from inside the call, unless the loop stops first.
@@ -77,26 +77,6 @@ class MediaSource {
   /// saves a round trip before a stream, which the home checks in any case.
   [[nodiscard]] virtual std::optional<home::Item> recall(const NodeId& home, const ItemId& item,
                                                          Millis age_max);
-  /// Like `show`, for a caller that is about to stream the item. If it was heard of within
-  /// `recent_age_max`, `reply` is called from inside the call.
-  void show_to_play(const NodeId& home, const ItemId& item, Reply<home::Item> reply);
-
-  // These call `ask`, and check the type of the answer.
-  void browse(const NodeId& home, const home::BrowseItems& query, Reply<home::ItemsPage> reply);
-  void search(const NodeId& home, const home::SearchItems& query, Reply<home::ItemsPage> reply);
-  /// See `ShowItem::follows_heirs`.
-  void show(const NodeId& home, const ItemId& item, Reply<home::Item> reply,
-            bool follows_heirs = false);
-  void find_folder(const NodeId& home, const home::FindFolder& query,
-                   Reply<home::FolderFound> reply);
-  /// Replies when the scan is scheduled. `show_scan` tells when that run has finished.
-  void start_scan(const NodeId& home, Reply<home::ScanShown> reply);
-  void show_scan(const NodeId& home, Reply<home::ScanShown> reply);
-
-  /// Gives the change an id unless it has one, and replies when it is durable.
-  void record(const NodeId& home, home::PersonalChange change, Reply<home::ItemsPage> reply);
-  /// Gives the question its nonce, and replies when what it changes is durable.
-  void manage(const NodeId& home, home::AccessQuestion question, Reply<home::AccessShown> reply);
 };
 
 }  // namespace hearth::media

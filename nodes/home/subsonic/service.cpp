@@ -107,10 +107,10 @@ Methods all_methods() {
   return methods;
 }
 
-Task<> handle(std::shared_ptr<ServiceState> service, http::ExchangePtr exchange) {
-  static const auto& methods = *new Methods(all_methods());  // A host may exit while a home runs.
+Task<> handle(std::shared_ptr<ServiceState> service, std::shared_ptr<const Methods> methods,
+              http::ExchangePtr exchange) {
   const auto call = std::make_shared<Call>(service, std::move(exchange));
-  call->finish(co_await run_method(*service, methods, *call).result());
+  call->finish(co_await run_method(*service, *methods, *call).result());
   co_return {};
 }
 
@@ -124,8 +124,9 @@ http::Handler make_handler(http::EventLoop& loop, Authenticator authenticate,
                            std::string server_version) {
   const auto service = std::make_shared<ServiceState>(
       ServiceState{loop, std::move(authenticate), std::move(server_version)});
-  return [service](const http::ExchangePtr& exchange) {
-    http::serve(exchange, handle(service, exchange),
+  return [service, methods = std::make_shared<const Methods>(all_methods())](
+             const http::ExchangePtr& exchange) {
+    http::serve(exchange, handle(service, methods, exchange),
                 only_reads(method_name(exchange->request().path)));
   };
 }
