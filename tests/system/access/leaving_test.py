@@ -77,7 +77,7 @@ class LeavingClients(Site):
         return [
             *(request_of(user, f"homes/{self.site.home}/playlists", "POST",
                          {"name": name, "items": [song]}) for user in self.apis),
-            *(request_of(user, user.method("createPlaylist", name=name, songId=song))
+            *(request_of(user, user.method("createPlaylist", songId=song) + f"&name={name}")
               for user in self.subsonics),
             request_of(self.jellyfin, f"Playlists?ApiKey={self.jellyfin.token}", "POST",
                        {"Name": name})]
@@ -111,7 +111,7 @@ class LeavingClients(Site):
                     if draw.random() < 0.7:
                         self.send_and_leave(draw, draw.choice(reads), may_reset=True)
                     else:  # A reset could destroy the request before the server has read it.
-                        names.append(f"List {len(names)}")
+                        names.append(f"List{len(names)}")
                         change = draw.choice(self.changes(names[-1]))
                         self.send_and_leave(draw, change, may_reset=False)
             wait_for(f"the playlists up to {names[-1:]}",
