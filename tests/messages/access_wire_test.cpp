@@ -65,8 +65,7 @@ ManageAccess draw_access_wire(DrawnFields& draw) {
           draw.text(),
           draw.ids(),
           draw.flag(),
-          draw.below(9),
-          draw.flag()};
+          draw.below(9)};
 }
 
 bool names_viewers(const ManageAccess& wire) {
