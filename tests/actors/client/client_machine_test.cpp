@@ -106,30 +106,22 @@ TEST_F(ClientMachineTest, AQuestionWaitsForTheSession) {
 
 TEST_F(ClientMachineTest, AHomeBelowTheFloorIsAskedNothing) {
   open_session();
-  peer_up(attic, Role::home, 5, true, hearth::testing::features_of_0_7);
-  asks.clear();
-  ask_ui(1, AskHome{attic.id, home::BrowseItems{{}, {}, 10}});
-  ask_ui(2, PlanStream{attic.id, {}});
-  ask_ui(3, AskObject{attic.id, {}});
-  ask_ui(4, AskAddresses{attic.id});
-  EXPECT_FALSE(asked(home::BrowseItems::kind));
-  for (const auto id : {1U, 2U, 3U, 4U}) {
-    ASSERT_NE(answer_to(id), nullptr);
-    EXPECT_EQ(answer_to(id)->error().code, ErrorCode::home_outdated) << id;
+  for (const auto& [first, features] : {std::pair{1U, hearth::testing::features_of_0_7},
+                                        std::pair{5U, hearth::testing::features_of_home(9)}}) {
+    peer_up(attic, Role::home, 4 + first, true, features);
+    asks.clear();
+    ask_ui(first, AskHome{attic.id, home::BrowseItems{{}, {}, 10}});
+    ask_ui(first + 1, PlanStream{attic.id, {}});
+    ask_ui(first + 2, AskObject{attic.id, {}});
+    ask_ui(first + 3, AskAddresses{attic.id});
+    EXPECT_FALSE(asked(home::BrowseItems::kind));
+    for (auto id = first; id < first + 4; ++id) {
+      ASSERT_NE(answer_to(id), nullptr);
+      EXPECT_EQ(answer_to(id)->error().code, ErrorCode::home_outdated) << id;
+    }
   }
-}
-
-TEST_F(ClientMachineTest, AHomeIsAskedFromRelease010On) {
-  open_session();
-  peer_up(attic, Role::home, 5, true, hearth::testing::features_of_home(9));
-  asks.clear();
-  ask_ui(1, AskHome{attic.id, home::BrowseItems{{}, {}, 10}});
-  EXPECT_FALSE(asked(home::BrowseItems::kind));
-  ASSERT_NE(answer_to(1), nullptr);
-  EXPECT_EQ(answer_to(1)->error().code, ErrorCode::home_outdated);
-
-  peer_up(attic, Role::home, 6, true, hearth::testing::features_of_home(10));
-  ask_ui(2, AskHome{attic.id, home::BrowseItems{{}, {}, 10}});
+  peer_up(attic, Role::home, 10, true, hearth::testing::features_of_home(10));
+  ask_ui(9, AskHome{attic.id, home::BrowseItems{{}, {}, 10}});
   EXPECT_TRUE(asked(home::BrowseItems::kind));
 }
 
