@@ -266,7 +266,7 @@ class Task<T>::Promise final : public TaskFrame {
     return Task(*this);
   }
 
-  void return_value(Result<T> given) {
+  void return_value(Result<T> given) {  // NOLINT(performance-unnecessary-value-param)
     outcome = given ? State::succeeded : State::failed;
     if (!given) {
       error = given.error();
