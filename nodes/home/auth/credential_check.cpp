@@ -109,19 +109,21 @@ Task<Verified> CredentialCheck::verify(std::optional<home::AccessQuestion> quest
   if (*delay != Millis{0}) {
     co_await Task<>::after(loop_, *delay);
   }
+  std::vector<NodeId> homes;
   if (question) {
-    for (auto homes = co_await find_homes(*question); !homes.empty(); homes.pop_back()) {
-      auto shown = co_await media::Library(source_, homes.back()).manage(*question).result();
-      if (shown) {
-        if (const auto proof = credential_in(*question); proof.is_reusable) {
-          remember(proof.is_salted ? holder_key(*question, source) : credential_key(*question));
-        }
-        co_return Verified{homes.back(), std::move(shown.value())};
+    homes = co_await find_homes(*question);
+  }
+  for (; !homes.empty(); homes.pop_back()) {
+    auto shown = co_await media::Library(source_, homes.back()).manage(*question).result();
+    if (shown) {
+      if (const auto proof = credential_in(*question); proof.is_reusable) {
+        remember(proof.is_salted ? holder_key(*question, source) : credential_key(*question));
       }
-      if (homes.size() == 1 &&
-          (shown.error().code != ErrorCode::login_needed || home::is_revocation(shown.error()))) {
-        co_return shown.error();
-      }
+      co_return Verified{homes.back(), std::move(shown.value())};
+    }
+    if (homes.size() == 1 &&
+        (shown.error().code != ErrorCode::login_needed || home::is_revocation(shown.error()))) {
+      co_return shown.error();
     }
   }
   // A revoked credential is no guess.

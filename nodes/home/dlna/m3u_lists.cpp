@@ -65,10 +65,11 @@ Task<> M3uLists::recover(const std::string& code) {
   for (;;) {
     const auto listing = co_await search_tree(library_, query);
     for (const auto& [parent, run] : listing.runs) {
-      for (const auto& item : run.items()) {
-        if (signer_.short_code(parent.home, item.id) == code && add(parent.home, item.id)) {
-          co_return {};
-        }
+      const auto is_added = [&](const home::Item& item) {
+        return signer_.short_code(parent.home, item.id) == code && add(parent.home, item.id);
+      };
+      if (std::ranges::any_of(run.items(), is_added)) {
+        co_return {};
       }
     }
     query.span.start += answer_objects_max;

@@ -43,8 +43,10 @@ void SessionSource::ask(const NodeId& home, const home::LibraryQuestion& questio
     paths_.of(home)->used();
   }
   const auto* show = std::get_if<home::ShowItem>(&question);
-  auto take = [items = items_, home, shown = show != nullptr ? show->item : ItemId{},
-               done = expecting(std::move(reply))](Result<client::Answer> answer) {
+  const auto done = expecting(std::move(reply));
+  library_.ask(client::AskHome{home, question}, [items = items_, home,
+                                                 shown = show != nullptr ? show->item : ItemId{},
+                                                 done](Result<client::Answer> answer) {
     items->forget(home, shown);
     const auto* page = answer ? std::get_if<home::ItemsPage>(&answer.value()) : nullptr;
     for (const auto& item : page == nullptr ? std::span<const home::Item>() : page->items) {
@@ -53,8 +55,7 @@ void SessionSource::ask(const NodeId& home, const home::LibraryQuestion& questio
       }
     }
     done(std::move(answer));
-  };
-  library_.ask(client::AskHome{home, question}, std::move(take));
+  });
 }
 
 void SessionSource::ask_as(const home::GrantId& grant, const NodeId& home,
